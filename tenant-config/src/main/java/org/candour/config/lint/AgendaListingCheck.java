@@ -25,15 +25,15 @@ final class AgendaListingCheck implements SemanticChecks.Check {
               for (AgendaItem item : rules.agenda().items()) {
                 String path = "bodies." + body + ".agenda." + item.id() + ".lists";
                 if (!item.lists().isEmpty() && !item.months().isEmpty()) {
-                  found.add(
-                      new Violation(List.of(path), Kind.NOT_TOGETHER, List.of("lists", "in")));
+                  found.add(Violation.at(path, Kind.NOT_TOGETHER, "lists", "in"));
                 }
                 if (item.shows().isPresent() && (item.isPublic() || !item.lists().isEmpty())) {
                   found.add(
-                      new Violation(
-                          List.of("bodies." + body + ".agenda." + item.id() + ".shows"),
+                      Violation.at(
+                          "bodies." + body + ".agenda." + item.id() + ".shows",
                           Kind.NOT_TOGETHER,
-                          List.of("shows", item.isPublic() ? "public: yes" : "lists")));
+                          "shows",
+                          item.isPublic() ? "public: yes" : "lists"));
                 }
                 for (AgendaItem.Listing listing : item.lists()) {
                   Optional.ofNullable(framework.reviews().get(listing.review()))

@@ -2,7 +2,6 @@ package org.candour.config.lint;
 
 import java.time.Month;
 import java.time.format.TextStyle;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,9 +40,11 @@ final class AgendaMonthsCheck implements SemanticChecks.Check {
             .stream()
                 .map(month -> month.getDisplayName(TextStyle.FULL, Locale.UK))
                 .collect(Collectors.joining(", "));
-    return new Violation(
-        List.of("bodies." + constitution.body().id() + ".agenda." + item.id() + ".in"),
+    return Violation.at(
+        "bodies." + constitution.body().id() + ".agenda." + item.id() + ".in",
         Kind.NEVER_TABLED,
-        List.of(item.name(), months, constitution.body().name()));
+        item.name(),
+        months,
+        constitution.body().name());
   }
 }

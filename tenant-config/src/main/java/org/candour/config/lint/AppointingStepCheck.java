@@ -1,9 +1,9 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -16,26 +16,16 @@ import org.candour.domain.pathway.Step;
  */
 final class AppointingStepCheck implements SemanticChecks.Check {
   @Override
-  public Stream<SemanticChecks.Violation> of(Framework framework) {
+  public Stream<Violation> of(Framework framework) {
     return StepTraversal.each(
         framework,
         (review, step) -> {
           String path = StepTraversal.path(review, step);
           return Stream.concat(
               findConflict(framework, review, step).stream()
-                  .map(
-                      conflict ->
-                          new SemanticChecks.Violation(
-                              List.of(path + ".appoints", path),
-                              FrameworkError.Kind.NOT_TOGETHER,
-                              List.of("appoints", conflict))),
+                  .map(conflict -> Violation.conflict(path, "appoints", conflict)),
               neverAppointed(framework, review, step).stream()
-                  .map(
-                      why ->
-                          new SemanticChecks.Violation(
-                              List.of(path + ".who", path),
-                              FrameworkError.Kind.NOBODY_OWNS,
-                              List.of(why))));
+                  .map(why -> Violation.atKey(path, "who", FrameworkError.Kind.NOBODY_OWNS, why)));
         });
   }
 

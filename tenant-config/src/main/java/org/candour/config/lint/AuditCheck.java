@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.AuditReportTemplate;
@@ -17,8 +18,8 @@ import org.candour.domain.pathway.StepItems;
 /** Reports an audit that agencies could not answer, and urgent concerns outside an audit. */
 final class AuditCheck implements SemanticChecks.Check {
   @Override
-  public Stream<SemanticChecks.Violation> of(Framework framework) {
-    List<SemanticChecks.Violation> found = new ArrayList<>();
+  public Stream<Violation> of(Framework framework) {
+    List<Violation> found = new ArrayList<>();
     for (ReviewType type :
         Stream.concat(framework.reviews().values().stream(), framework.ofCase().stream())
             .toList()) {
@@ -76,9 +77,7 @@ final class AuditCheck implements SemanticChecks.Check {
         && duty.questions().stream().allMatch(question -> question.rule().isEmpty());
   }
 
-  private static SemanticChecks.Violation conflict(
-      String path, String key, String setting, String with) {
-    return new SemanticChecks.Violation(
-        List.of(path + "." + key, path), FrameworkError.Kind.NOT_TOGETHER, List.of(setting, with));
+  private static Violation conflict(String path, String key, String setting, String with) {
+    return Violation.atKey(path, key, FrameworkError.Kind.NOT_TOGETHER, setting, with);
   }
 }

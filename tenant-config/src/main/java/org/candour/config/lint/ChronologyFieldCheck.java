@@ -45,9 +45,10 @@ final class ChronologyFieldCheck implements SemanticChecks.Check {
         .filter(field -> field.kind() == FieldKind.CHRONOLOGY)
         .map(
             field ->
-                new Violation(
-                    List.of(path + field.id()),
+                Violation.at(
+                    path + field.id(),
                     Kind.NOT_TOGETHER,
-                    List.of("takes: chronology", "a question that is not sent to agencies")));
+                    "takes: chronology",
+                    "a question that is not sent to agencies"));
   }
 }

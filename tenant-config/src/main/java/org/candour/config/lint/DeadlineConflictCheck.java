@@ -46,10 +46,8 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
 
   private static Violation found(ReviewType review, Conflict conflict) {
     String path = StepTraversal.path(review, conflict.step());
-    return new Violation(
-        List.of(path + ".limits", path),
-        Kind.CLOCKS_CLASH,
-        List.of(conflict.step().name(), conflict.why()));
+    return Violation.atKey(
+        path, "limits", Kind.CLOCKS_CLASH, conflict.step().name(), conflict.why());
   }
 
   private record Conflict(Step step, String why) {}

@@ -50,7 +50,8 @@ final class DocumentCheck implements SemanticChecks.Check {
 
   private static void outsideStep(String path, Field field, List<Violation> found) {
     if (field.kind() == FieldKind.DOCUMENT) {
-      found.add(notWith(path + field.id(), TAKES, "a question outside the steps of a review"));
+      found.add(
+          Violation.conflict(path + field.id(), TAKES, "a question outside the steps of a review"));
     }
   }
 
@@ -58,7 +59,7 @@ final class DocumentCheck implements SemanticChecks.Check {
     outsideStep(path, question.field(), found);
     if (!question.isDocument() && !question.document().equals(DocumentRules.NONE)) {
       found.add(
-          notWith(
+          Violation.conflict(
               path + question.field().id(),
               firstKey(question.document()),
               "an answer that is not a document"));
@@ -83,16 +84,14 @@ final class DocumentCheck implements SemanticChecks.Check {
         .filter(first -> !first.step().id().equals(document.step().id()))
         .isPresent()) {
       found.add(
-          new Violation(
-              List.of(path),
-              Kind.NAME_TWICE,
-              List.of(document.id(), "a document", "a document of another step")));
+          Violation.at(
+              path, Kind.NAME_TWICE, document.id(), "a document", "a document of another step"));
     }
     DocumentRules rules = document.rules();
     if (document.isPerAgency()
         && !(rules.linkedFrom().isEmpty() && rules.commentsFrom().isEmpty())) {
       found.add(
-          notWith(
+          Violation.conflict(
               path,
               rules.linkedFrom().isEmpty() ? "comments from" : "linked from",
               "a document that each agency attaches"));
@@ -102,7 +101,7 @@ final class DocumentCheck implements SemanticChecks.Check {
         .forEach(
             step ->
                 found.add(
-                    notWith(
+                    Violation.conflict(
                         path,
                         "linked from",
                         "“" + step + "”, which is not a step of this review")));
@@ -113,14 +112,14 @@ final class DocumentCheck implements SemanticChecks.Check {
     DocumentRules rules = question.document();
     String source = rules.signsOff().orElseThrow();
     if (!firstKey(rules).equals("signs off")) {
-      found.add(notWith(path, firstKey(rules), "signs off"));
+      found.add(Violation.conflict(path, firstKey(rules), "signs off"));
     }
     Optional<ReviewDocument> document =
         ReviewDocument.find(type, question.field().id())
             .filter(upload -> upload.step().id().equals(source));
     if (document.isEmpty()) {
       found.add(
-          notWith(
+          Violation.conflict(
               path,
               "signs off",
               "“"
@@ -129,13 +128,9 @@ final class DocumentCheck implements SemanticChecks.Check {
                   + question.field().id()
                   + "”"));
     } else if (document.get().isPerAgency() || step.owner() instanceof Owner.ByAgency) {
-      found.add(notWith(path, "signs off", "a step that each agency answers"));
+      found.add(Violation.conflict(path, "signs off", "a step that each agency answers"));
     } else if (type.precedes(step.id(), source)) {
-      found.add(notWith(path, "signs off", "“" + source + "”, which comes later"));
+      found.add(Violation.conflict(path, "signs off", "“" + source + "”, which comes later"));
     }
-  }
-
-  private static Violation notWith(String path, String key, String other) {
-    return new Violation(List.of(path + "." + key, path), Kind.NOT_TOGETHER, List.of(key, other));
   }
 }

@@ -34,10 +34,12 @@ final class DuplicateNameCheck implements SemanticChecks.Check {
           if (other != null
               && !(other.part().equals(named.part()) && other.id().equals(named.id()))) {
             found.add(
-                new Violation(
-                    List.of(named.part() + "." + named.id()),
+                Violation.at(
+                    named.part() + "." + named.id(),
                     Kind.SAME_NAME,
-                    List.of(named.name(), describe(other), describe(named))));
+                    named.name(),
+                    describe(other),
+                    describe(named)));
           }
         });
     return found.stream();

@@ -1,6 +1,5 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
@@ -68,7 +67,6 @@ final class EndorsementSilenceCheck implements SemanticChecks.Check {
   private static Violation found(
       ReviewType review, Step step, String key, String message, String otherwise) {
     String path = StepTraversal.path(review, step);
-    return new Violation(
-        List.of(path + "." + key, path), Kind.NOT_TOGETHER, List.of(message, otherwise));
+    return Violation.atKey(path, key, Kind.NOT_TOGETHER, message, otherwise);
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
@@ -21,11 +20,11 @@ final class EndorsementTargetCheck implements SemanticChecks.Check {
                 .filter(of -> !(of instanceof Step.Decision))
                 .map(
                     of ->
-                        new Violation(
-                            List.of(
-                                StepTraversal.path(review, step) + ".on",
-                                StepTraversal.path(review, step)),
+                        Violation.atKey(
+                            StepTraversal.path(review, step),
+                            "on",
                             Kind.UNREACHABLE,
-                            List.of(step.name(), "“" + of.name() + "” is not a decision"))));
+                            step.name(),
+                            "“" + of.name() + "” is not a decision")));
   }
 }

@@ -58,7 +58,6 @@ final class EscalationLevelsCheck implements SemanticChecks.Check {
   private static Violation found(
       EscalationPath escalationPath, String level, Kind kind, String why) {
     String path = "ladders." + escalationPath.id();
-    return new Violation(
-        List.of(path + ".rungs" + level, path), kind, List.of(escalationPath.name(), why));
+    return Violation.atKey(path, "rungs" + level, kind, escalationPath.name(), why);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
@@ -33,8 +34,8 @@ final class MatterCheck implements SemanticChecks.Check {
           FieldKind.NARRATIVE);
 
   @Override
-  public Stream<SemanticChecks.Violation> of(Framework framework) {
-    List<SemanticChecks.Violation> found = new ArrayList<>();
+  public Stream<Violation> of(Framework framework) {
+    List<Violation> found = new ArrayList<>();
     Map<String, String> prefixes = new HashMap<>();
     prefixes.put(
         framework
@@ -92,21 +93,21 @@ final class MatterCheck implements SemanticChecks.Check {
           .ifPresent(
               id ->
                   found.add(
-                      new SemanticChecks.Violation(
-                          List.of(
-                              duty.body().map(body -> "bodies." + body + ".").orElse("")
-                                  + "duties."
-                                  + duty.id()
-                                  + ".opens"),
+                      Violation.at(
+                          duty.body().map(body -> "bodies." + body + ".").orElse("")
+                              + "duties."
+                              + duty.id()
+                              + ".opens",
                           FrameworkError.Kind.NOT_TOGETHER,
-                          List.of("opens: " + id, "a review without “matter: yes”"))));
+                          "opens: " + id,
+                          "a review without “matter: yes”")));
     }
     return found.stream();
   }
 
   /** The service opens such a matter and completes its report task, so neither can ask anything. */
-  private static List<SemanticChecks.Violation> scrutiny(ReviewType type) {
-    List<SemanticChecks.Violation> found = new ArrayList<>();
+  private static List<Violation> scrutiny(ReviewType type) {
+    List<Violation> found = new ArrayList<>();
     ScrutinyRules rules = ScrutinyRules.of(type);
     ScrutinyRules.reportStep(type)
         .filter(
@@ -157,18 +158,13 @@ final class MatterCheck implements SemanticChecks.Check {
     return type.questions().filter(field -> field.id().equals(id)).findFirst();
   }
 
-  private static SemanticChecks.Violation unknownQuestion(ReviewType type, String key, String id) {
+  private static Violation unknownQuestion(ReviewType type, String key, String id) {
     String path = "reviews." + type.id();
-    return new SemanticChecks.Violation(
-        List.of(path + "." + key, path), FrameworkError.Kind.DANGLING, List.of("question", id));
+    return Violation.atKey(path, key, FrameworkError.Kind.DANGLING, "question", id);
   }
 
-  private static SemanticChecks.Violation conflict(
-      ReviewType type, String key, String value, String with) {
+  private static Violation conflict(ReviewType type, String key, String value, String with) {
     String path = "reviews." + type.id();
-    return new SemanticChecks.Violation(
-        List.of(path + "." + key, path),
-        FrameworkError.Kind.NOT_TOGETHER,
-        List.of(key + ": " + value, with));
+    return Violation.atKey(path, key, FrameworkError.Kind.NOT_TOGETHER, key + ": " + value, with);
   }
 }

@@ -80,19 +80,16 @@ final class MeaningCheck implements SemanticChecks.Check {
     return PolicyMeanings.ambiguousOutcomes(type, step).stream()
         .map(
             option ->
-                new Violation(
-                    List.of(StepTraversal.path(type, step) + ".options." + option.id()),
+                Violation.at(
+                    StepTraversal.path(type, step) + ".options." + option.id(),
                     Kind.NO_KIND_OF_REVIEW,
-                    List.of(option.label())));
+                    option.label()));
   }
 
   private static Stream<Violation> unknownYesOptions(Placed fact) {
     return fact.field.factRules().yesIf().stream()
         .filter(id -> fact.field.options().stream().noneMatch(option -> option.id().equals(id)))
-        .map(
-            id ->
-                new Violation(
-                    List.of(fact.path + ".yes if"), Kind.DANGLING, List.of("answer", id)));
+        .map(id -> Violation.dangling(fact.path + ".yes if", "answer", id));
   }
 
   private static Stream<Placed> referralQuestions(

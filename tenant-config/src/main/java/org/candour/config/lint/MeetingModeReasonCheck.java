@@ -1,6 +1,5 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
@@ -25,10 +24,12 @@ final class MeetingModeReasonCheck implements SemanticChecks.Check {
                     .map(
                         reason -> {
                           String path = StepTraversal.path(review, step);
-                          return new Violation(
-                              List.of(path + ".takes a reason", path),
+                          return Violation.atKey(
+                              path,
+                              "takes a reason",
                               Kind.NOT_TOGETHER,
-                              List.of("held", "who: " + step.owner().name()));
+                              "held",
+                              "who: " + step.owner().name());
                         }));
   }
 }

@@ -1,9 +1,7 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -29,8 +27,7 @@ final class OnlyWhoAnsweredCheck implements SemanticChecks.Check {
                 .map(
                     why -> {
                       String path = StepTraversal.path(review, step);
-                      return new Violation(
-                          List.of(path + "." + KEY, path), Kind.NOT_TOGETHER, List.of(KEY, why));
+                      return Violation.conflict(path, KEY, why);
                     }));
   }
 

@@ -38,10 +38,11 @@ final class OutcomeCheck implements SemanticChecks.Check {
     return UnreachableSteps.dropped(review, step).stream()
         .map(
             finding ->
-                new Violation(
-                    List.of(StepTraversal.path(review, step)),
+                Violation.at(
+                    StepTraversal.path(review, step),
                     Kind.DROPPED_WHEN_CLOSED,
-                    List.of(step.name(), finding.why())));
+                    step.name(),
+                    finding.why()));
   }
 
   /** Reviews that start each other could both end without either being held. */
@@ -54,14 +55,13 @@ final class OutcomeCheck implements SemanticChecks.Check {
                     || leadsTo(framework, next, review, new HashSet<>()))
         .map(
             next ->
-                new Violation(
-                    List.of(StepTraversal.path(review, step) + ".done by opening"),
+                Violation.at(
+                    StepTraversal.path(review, step) + ".done by opening",
                     Kind.CANNOT_START,
-                    List.of(
-                        "“" + review.name() + "” cannot start “" + next.name() + "”",
-                        next.isMatter() || review.isMatter()
-                            ? "both must be reviews of a case"
-                            : "that leads back to it")));
+                    "“" + review.name() + "” cannot start “" + next.name() + "”",
+                    next.isMatter() || review.isMatter()
+                        ? "both must be reviews of a case"
+                        : "that leads back to it"));
   }
 
   private static boolean leadsTo(

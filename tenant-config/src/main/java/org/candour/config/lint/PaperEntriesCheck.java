@@ -1,9 +1,7 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -33,7 +31,7 @@ final class PaperEntriesCheck implements SemanticChecks.Check {
     Optional<Field> asked = paper.mergedField(type);
     if (asked.isEmpty()) {
       return Optional.of(
-          found(
+          Violation.dangling(
               path + ".entries of",
               "question with entries in the sources of “" + paper.name() + "” called",
               merge.question()));
@@ -43,15 +41,11 @@ final class PaperEntriesCheck implements SemanticChecks.Check {
             .anyMatch(part -> part.id().equals(merge.by()) && isDate(part))
         ? Optional.empty()
         : Optional.of(
-            found(
+            Violation.dangling(
                 path + ".in order of", "date in “" + asked.get().label() + "” called", merge.by()));
   }
 
   private static boolean isDate(Field part) {
     return part.kind() == FieldKind.DAY || part.kind() == FieldKind.MOMENT;
-  }
-
-  private static Violation found(String path, String kind, String id) {
-    return new Violation(List.of(path), Kind.DANGLING, List.of(kind, id));
   }
 }

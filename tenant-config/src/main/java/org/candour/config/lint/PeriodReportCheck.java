@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PeriodReportTemplate;
@@ -25,8 +26,8 @@ final class PeriodReportCheck implements SemanticChecks.Check {
   private record Coverage(String report, Set<String> types, Month yearBegins) {}
 
   @Override
-  public Stream<SemanticChecks.Violation> of(Framework framework) {
-    List<SemanticChecks.Violation> found = new ArrayList<>();
+  public Stream<Violation> of(Framework framework) {
+    List<Violation> found = new ArrayList<>();
     Map<String, List<Coverage>> statistics = new HashMap<>();
     for (ReviewType type : framework.matterTypes()) {
       PeriodReportTemplate report = PeriodReportTemplate.of(type).orElse(null);
@@ -36,7 +37,7 @@ final class PeriodReportCheck implements SemanticChecks.Check {
       String path = "reviews." + type.id() + ".period report";
       if (report.draftingStep(type).filter(step -> step instanceof Step.Obligation).isEmpty()) {
         found.add(
-            unknown(
+            Violation.dangling(
                 path + ".document",
                 "document in a task of “" + type.name() + "” called",
                 report.document()));
@@ -46,7 +47,9 @@ final class PeriodReportCheck implements SemanticChecks.Check {
         section
             .part()
             .filter(id -> report.partOf(section).isEmpty())
-            .ifPresent(id -> found.add(unknown(at + ".part", "part of this report called", id)));
+            .ifPresent(
+                id ->
+                    found.add(Violation.dangling(at + ".part", "part of this report called", id)));
         Set<String> types =
             section.counts().isEmpty()
                 ? framework.reviews().keySet()
@@ -56,7 +59,7 @@ final class PeriodReportCheck implements SemanticChecks.Check {
             .forEach(
                 id ->
                     found.add(
-                        unknown(
+                        Violation.dangling(
                             at + ".counts answers to",
                             "question with a list of answers called",
                             id)));
@@ -65,7 +68,8 @@ final class PeriodReportCheck implements SemanticChecks.Check {
             .forEach(
                 id ->
                     found.add(
-                        unknown(at + ".registers", "type of partnership business called", id)));
+                        Violation.dangling(
+                            at + ".registers", "type of partnership business called", id)));
         Coverage coverage = new Coverage(type.name(), types, report.yearBegins());
         Stream.concat(
                 section.shows().stream()
@@ -99,20 +103,13 @@ final class PeriodReportCheck implements SemanticChecks.Check {
         && (!first.types().equals(other.types()) || first.yearBegins() != other.yearBegins());
   }
 
-  private static SemanticChecks.Violation subtractable(
-      String path, String statistic, Coverage other) {
-    return new SemanticChecks.Violation(
-        List.of(path),
+  private static Violation subtractable(String path, String statistic, Coverage other) {
+    return Violation.at(
+        path,
         FrameworkError.Kind.NOT_TOGETHER,
-        List.of(
-            statistic,
-            "the same figure for some of the same cases in “"
-                + other.report()
-                + "”, because the difference could reveal one person"));
-  }
-
-  private static SemanticChecks.Violation unknown(String path, String kind, String id) {
-    return new SemanticChecks.Violation(
-        List.of(path), FrameworkError.Kind.DANGLING, List.of(kind, id));
+        statistic,
+        "the same figure for some of the same cases in “"
+            + other.report()
+            + "”, because the difference could reveal one person");
   }
 }

@@ -1,8 +1,7 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError;
+import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PublicationRules;
@@ -13,7 +12,7 @@ import org.candour.domain.pathway.Step;
 /** Finds a document or an answer that a duty's {@code publishes} names but the review lacks. */
 final class PublicationCheck implements SemanticChecks.Check {
   @Override
-  public Stream<SemanticChecks.Violation> of(Framework framework) {
+  public Stream<Violation> of(Framework framework) {
     return framework.reviews().values().stream()
         .flatMap(
             type ->
@@ -24,29 +23,24 @@ final class PublicationCheck implements SemanticChecks.Check {
                                 .flatMap(rules -> check(type, step, rules))));
   }
 
-  private static Stream<SemanticChecks.Violation> check(
-      ReviewType type, Step step, PublicationRules rules) {
+  private static Stream<Violation> check(ReviewType type, Step step, PublicationRules rules) {
     String path = "reviews." + type.id() + ".steps." + step.id() + ".publishes.";
     String ofReview = " of “" + type.name() + "” called";
     return Stream.concat(
         rules.document().stream()
             .filter(id -> ReviewDocument.find(type, id).isEmpty())
-            .map(id -> unknown(path + "document", "document" + ofReview, id)),
+            .map(id -> Violation.dangling(path + "document", "document" + ofReview, id)),
         rules.withheldIf().stream()
             .filter(id -> answers(type).noneMatch(id::equals))
             .map(
                 id ->
-                    unknown(path + "without the document if", "outcome or answer" + ofReview, id)));
+                    Violation.dangling(
+                        path + "without the document if", "outcome or answer" + ofReview, id)));
   }
 
   private static Stream<String> answers(ReviewType type) {
     return Stream.concat(
         type.steps().stream().flatMap(StepTraversal::outcomes),
         type.questions().flatMap(field -> field.options().stream()).map(Option::id));
-  }
-
-  private static SemanticChecks.Violation unknown(String path, String kind, String id) {
-    return new SemanticChecks.Violation(
-        List.of(path), FrameworkError.Kind.DANGLING, List.of(kind, id));
   }
 }

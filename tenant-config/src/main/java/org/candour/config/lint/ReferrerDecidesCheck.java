@@ -3,6 +3,7 @@ package org.candour.config.lint;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -19,7 +20,7 @@ import org.candour.engine.assessment.DecisionOptions;
  */
 final class ReferrerDecidesCheck implements SemanticChecks.Check {
   @Override
-  public Stream<SemanticChecks.Violation> of(Framework framework) {
+  public Stream<Violation> of(Framework framework) {
     return StepTraversal.each(
         framework,
         (review, step) ->
@@ -29,7 +30,7 @@ final class ReferrerDecidesCheck implements SemanticChecks.Check {
                 : Stream.empty());
   }
 
-  private static Stream<SemanticChecks.Violation> of(
+  private static Stream<Violation> of(
       Framework framework, ReviewType review, Step.Decision decision, DecisionOption option) {
     List<String> unconfirmed =
         option.onlyWhen().stream()
@@ -45,10 +46,12 @@ final class ReferrerDecidesCheck implements SemanticChecks.Check {
     }
     String path = StepTraversal.path(review, decision);
     return Stream.of(
-        new SemanticChecks.Violation(
-            List.of(path + ".options." + option.id(), path),
+        Violation.atKey(
+            path,
+            "options." + option.id(),
             FrameworkError.Kind.REFERRER_DECIDES,
-            List.of(option.label(), Sentence.and(unconfirmed))));
+            option.label(),
+            Sentence.and(unconfirmed)));
   }
 
   private static boolean isInReferral(ReviewType review, String fact) {

@@ -85,15 +85,13 @@ final class ReopenAndCloseCheck implements SemanticChecks.Check {
                     .limit(1))
             .map(
                 after ->
-                    new Violation(
-                        List.of(
-                            StepTraversal.path(review, step) + ".after",
-                            StepTraversal.path(review, step)),
+                    Violation.atKey(
+                        StepTraversal.path(review, step),
+                        "after",
                         Kind.UNREACHABLE,
-                        List.of(
-                            step.name(),
-                            "it only follows an outcome that ends the review, and is not marked “even"
-                                + " when closed”")));
+                        step.name(),
+                        "it only follows an outcome that ends the review, and is not marked “even"
+                            + " when closed”"));
   }
 
   private static boolean ends(ReviewType review, StepGuard.After after) {

@@ -3,7 +3,6 @@ package org.candour.config.lint;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError;
 import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
@@ -35,12 +34,12 @@ final class ReplacementCheck implements SemanticChecks.Check {
     }
     String path = StepTraversal.path(review, step);
     if (review.steps().stream().anyMatch(later -> review.precedes(step.id(), later.id()))) {
-      return Stream.of(violation(path, SAME_AS, "a duty that another step waits for"));
+      return Stream.of(Violation.conflict(path, SAME_AS, "a duty that another step waits for"));
     }
     return Stream.of(step, other.get())
         .flatMap(duty -> ownEntryNeeded((Step.Obligation) duty).stream())
         .limit(1)
-        .map(with -> violation(path, SAME_AS, with));
+        .map(with -> Violation.conflict(path, SAME_AS, with));
   }
 
   private static Stream<Violation> check(ReviewType review, Step step) {
@@ -52,7 +51,7 @@ final class ReplacementCheck implements SemanticChecks.Check {
                     conflict(review, question)
                         .map(
                             with ->
-                                violation(
+                                Violation.conflict(
                                     path + ".asks." + question.field().id(), REPLACED_BY, with))
                         .stream());
     String key =
@@ -61,7 +60,8 @@ final class ReplacementCheck implements SemanticChecks.Check {
         step instanceof Step.Obligation duty && (duty.isReplaced() || duty.doneWith().isPresent())
             ? conflict(review, duty)
             : Optional.empty();
-    return Stream.concat(conflict.map(with -> violation(path, key, with)).stream(), ofQuestions);
+    return Stream.concat(
+        conflict.map(with -> Violation.conflict(path, key, with)).stream(), ofQuestions);
   }
 
   private static Optional<String> conflict(ReviewType review, PathwayQuestion question) {
@@ -113,10 +113,5 @@ final class ReplacementCheck implements SemanticChecks.Check {
       return Optional.of("a duty that needs an answer");
     }
     return Optional.empty();
-  }
-
-  private static Violation violation(String path, String key, String with) {
-    return new Violation(
-        List.of(path + "." + key, path), FrameworkError.Kind.NOT_TOGETHER, List.of(key, with));
   }
 }

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -89,7 +88,7 @@ final class ReportCheck implements SemanticChecks.Check {
       List<String> ids, Predicate<String> exists, String path, String kind) {
     return ids.stream()
         .filter(exists.negate())
-        .map(id -> new Violation(List.of(path), Kind.DANGLING, List.of(kind, id)))
+        .map(id -> Violation.dangling(path, kind, id))
         .toList();
   }
 }

@@ -1,9 +1,8 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError;
+import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -17,7 +16,7 @@ final class RequestStepCheck implements SemanticChecks.Check {
   private static final String KEY = "requests";
 
   @Override
-  public Stream<SemanticChecks.Violation> of(Framework framework) {
+  public Stream<Violation> of(Framework framework) {
     return StepTraversal.each(
         framework,
         (review, step) ->
@@ -25,10 +24,7 @@ final class RequestStepCheck implements SemanticChecks.Check {
                 .map(
                     conflict -> {
                       String path = StepTraversal.path(review, step);
-                      return new SemanticChecks.Violation(
-                          List.of(path + "." + KEY, path),
-                          FrameworkError.Kind.NOT_TOGETHER,
-                          List.of(KEY, conflict));
+                      return Violation.conflict(path, KEY, conflict);
                     }));
   }
 

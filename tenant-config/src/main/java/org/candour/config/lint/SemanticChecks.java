@@ -72,6 +72,25 @@ public final class SemanticChecks {
       paths = List.copyOf(paths);
       arguments = List.copyOf(arguments);
     }
+
+    static Violation at(String path, Kind kind, String... arguments) {
+      return new Violation(List.of(path), kind, List.of(arguments));
+    }
+
+    /** Locates a problem at a section's key, or at the section if the key is not written. */
+    static Violation atKey(String section, String key, Kind kind, String... arguments) {
+      return new Violation(List.of(section + "." + key, section), kind, List.of(arguments));
+    }
+
+    /** Reports a key that cannot be used together with something else. */
+    static Violation conflict(String section, String key, String with) {
+      return atKey(section, key, Kind.NOT_TOGETHER, key, with);
+    }
+
+    /** Reports a reference to something that does not exist. */
+    static Violation dangling(String path, String noun, String id) {
+      return at(path, Kind.DANGLING, noun, id);
+    }
   }
 
   interface Check {

@@ -1,8 +1,6 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
@@ -29,7 +27,6 @@ final class SeparationOfDutiesCheck implements SemanticChecks.Check {
 
   private static Stream<Violation> found(ReviewType review, Step step, String key, String with) {
     String path = StepTraversal.path(review, step);
-    return Stream.of(
-        new Violation(List.of(path + "." + key, path), Kind.NOT_TOGETHER, List.of(key, with)));
+    return Stream.of(Violation.conflict(path, key, with));
   }
 }

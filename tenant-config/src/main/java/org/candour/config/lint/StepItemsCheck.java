@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError;
+import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PlanRules;
@@ -26,18 +26,13 @@ final class StepItemsCheck implements SemanticChecks.Check {
   private record Conflict(String key, String with) {}
 
   @Override
-  public Stream<SemanticChecks.Violation> of(Framework framework) {
+  public Stream<Violation> of(Framework framework) {
     return StepTraversal.each(
         framework,
         (review, step) -> {
           String path = StepTraversal.path(review, step);
           return conflict(review, step).stream()
-              .map(
-                  conflict ->
-                      new SemanticChecks.Violation(
-                          List.of(path + "." + conflict.key(), path),
-                          FrameworkError.Kind.NOT_TOGETHER,
-                          List.of(conflict.key(), conflict.with())));
+              .map(conflict -> Violation.conflict(path, conflict.key(), conflict.with()));
         });
   }
 

@@ -1,7 +1,6 @@
 package org.candour.config.lint;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -65,9 +64,10 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
   }
 
   private static Violation found(Framework framework, String fact, String by) {
-    return new Violation(
-        List.of("facts." + fact),
+    return Violation.at(
+        "facts." + fact,
         Kind.NEVER_ASKED,
-        List.of(java.util.Objects.requireNonNull(framework.facts().get(fact)).label(), by));
+        java.util.Objects.requireNonNull(framework.facts().get(fact)).label(),
+        by);
   }
 }

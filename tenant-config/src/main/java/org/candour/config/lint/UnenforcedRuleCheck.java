@@ -1,6 +1,5 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +26,6 @@ final class UnenforcedRuleCheck implements SemanticChecks.Check {
   }
 
   private static Violation found(String id) {
-    return new Violation(List.of(YamlTree.ruleDefinitionPath(id)), Kind.ONLY_TEXT, List.of(id));
+    return Violation.at(YamlTree.ruleDefinitionPath(id), Kind.ONLY_TEXT, id);
   }
 }

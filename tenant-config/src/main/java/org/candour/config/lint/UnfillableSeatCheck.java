@@ -1,6 +1,5 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
@@ -20,15 +19,15 @@ final class UnfillableSeatCheck implements SemanticChecks.Check {
                     .filter(seat -> isUnfillable(framework, seat))
                     .map(
                         seat ->
-                            new Violation(
-                                List.of(
-                                    "bodies."
-                                        + constitution.body().id()
-                                        + ".seats."
-                                        + seat.id()
-                                        + ".held by"),
+                            Violation.at(
+                                "bodies."
+                                    + constitution.body().id()
+                                    + ".seats."
+                                    + seat.id()
+                                    + ".held by",
                                 Kind.NOBODY_MAY_SIT,
-                                List.of(seat.name(), constitution.body().name()))));
+                                seat.name(),
+                                constitution.body().name())));
   }
 
   private static boolean isUnfillable(Framework framework, Seat seat) {

@@ -1,8 +1,6 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
@@ -21,10 +19,10 @@ final class UnknownBusinessCheck implements SemanticChecks.Check {
                     .filter(kind -> !has(framework, decision.owner(), kind))
                     .map(
                         kind ->
-                            new Violation(
-                                List.of(StepTraversal.path(review, step) + ".business"),
-                                Kind.DANGLING,
-                                List.of("type of business of " + decision.owner().name(), kind)))
+                            Violation.dangling(
+                                StepTraversal.path(review, step) + ".business",
+                                "type of business of " + decision.owner().name(),
+                                kind))
                 : Stream.empty());
   }
 

@@ -1,10 +1,8 @@
 package org.candour.config.lint;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.Occasion;
@@ -59,12 +57,7 @@ final class UnknownStepCheck implements SemanticChecks.Check {
             (ReviewType type) ->
                 step
                     .filter(id -> type.step(id).isEmpty())
-                    .map(
-                        id ->
-                            new Violation(
-                                List.of(path),
-                                Kind.DANGLING,
-                                List.of("step of “" + type.name() + "”", id)))
+                    .map(id -> Violation.dangling(path, "step of “" + type.name() + "”", id))
                     .stream());
   }
 }

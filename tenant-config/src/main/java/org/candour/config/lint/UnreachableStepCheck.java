@@ -67,10 +67,8 @@ final class UnreachableStepCheck implements SemanticChecks.Check {
   }
 
   private static Violation found(ReviewType review, Step step, String why) {
-    return new Violation(
-        List.of(StepTraversal.path(review, step) + ".after", StepTraversal.path(review, step)),
-        Kind.UNREACHABLE,
-        List.of(step.name(), why));
+    return Violation.atKey(
+        StepTraversal.path(review, step), "after", Kind.UNREACHABLE, step.name(), why);
   }
 
   /** Computes the outcomes that each step requires of earlier steps, memoised per step. */
