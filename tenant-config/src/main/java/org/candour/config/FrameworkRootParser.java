@@ -76,10 +76,7 @@ final class FrameworkRootParser {
             partnership(root),
             root.text("name"),
             version(root),
-            root.required("in force from")
-                .flatMap(root::text)
-                .map(this::day)
-                .orElse(LocalDate.EPOCH),
+            root.requiredText("in force from").map(this::day).orElse(LocalDate.EPOCH),
             root.text("changes"),
             oldestReader(root));
     Map<String, String> words = texts(root, "words");
@@ -126,15 +123,9 @@ final class FrameworkRootParser {
   }
 
   private PartnershipId partnership(YamlSection root) {
-    Optional<YamlNode.Text> id = root.required("partnership").flatMap(root::text);
+    Optional<YamlNode.Text> id = root.requiredText("partnership");
     if (id.isPresent() && !id.get().text().matches("[a-z][a-z0-9-]{1,39}")) {
-      context
-          .frameworkErrors()
-          .add(
-              id.get().location(),
-              Kind.BAD_VALUE,
-              id.get().text(),
-              "a short id made of lower-case letters, digits and hyphens");
+      context.reportBadValue(id.get(), "a short id made of lower-case letters, digits and hyphens");
       return new PartnershipId(NOT_KNOWN);
     }
     partnershipId = id;
@@ -153,18 +144,9 @@ final class FrameworkRootParser {
   }
 
   private int version(YamlSection root) {
-    Optional<YamlNode.Text> version = root.required("version").flatMap(root::text);
-    if (version.isPresent() && !version.get().text().matches("[1-9][0-9]{0,5}")) {
-      context
-          .frameworkErrors()
-          .add(
-              version.get().location(),
-              Kind.BAD_VALUE,
-              version.get().text(),
-              "a whole number from 1");
-      return 1;
-    }
-    return version.map(v -> Integer.parseInt(v.text())).orElse(1);
+    return root.requiredText("version")
+        .map(text -> context.wholeNumber(text, "[1-9][0-9]{0,5}", "a whole number from 1"))
+        .orElse(1);
   }
 
   private LocalDate day(YamlNode.Text text) {
@@ -185,11 +167,9 @@ final class FrameworkRootParser {
 
   private Calendar calendarIn(YamlSection section) {
     return new Calendar(
-        KeywordSet.COUNTING.of(
-            section.required("day of receipt").flatMap(section::text), context.frameworkErrors()),
-        section.optionalText("assumed").map(YamlNode.Text::text),
-        KeywordSet.HOLIDAYS.of(
-            section.required("bank holidays").flatMap(section::text), context.frameworkErrors()));
+        KeywordSet.COUNTING.of(section.requiredText("day of receipt"), context.frameworkErrors()),
+        section.optionalString("assumed"),
+        KeywordSet.HOLIDAYS.of(section.requiredText("bank holidays"), context.frameworkErrors()));
   }
 
   private static Map<String, String> texts(YamlSection root, String key) {
@@ -201,7 +181,7 @@ final class FrameworkRootParser {
         section.id(),
         section.text("name"),
         tags(section),
-        section.optionalText("follows").map(YamlNode.Text::text),
+        section.optionalString("follows"),
         Optional.empty(),
         texts(section, "took over"));
   }

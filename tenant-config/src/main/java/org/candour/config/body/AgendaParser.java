@@ -38,7 +38,7 @@ final class AgendaParser {
 
   private AgendaItem item(YamlSection section) {
     context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
-    Optional<String> open = section.optionalText("public").map(YamlNode.Text::text);
+    Optional<String> open = section.optionalString("public");
     boolean exempt = open.equals(Optional.of("no"));
 
     return new AgendaItem(
@@ -59,12 +59,11 @@ final class AgendaParser {
   private AgendaItem.Listing listing(YamlSection section) {
     return new AgendaItem.Listing(
         section
-            .required("review")
-            .flatMap(section::text)
+            .requiredText("review")
             .map(id -> context.names().check(SymbolKind.REVIEW, id))
             .orElse(""),
         section.text("step"),
-        section.optionalText("came to").map(YamlNode.Text::text));
+        section.optionalString("came to"));
   }
 
   private static Publicity publicity(YamlSection section, boolean exempt) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.parser.CriterionParser;
 import org.candour.config.parser.FrameworkParseContext;
 import org.candour.config.parser.SymbolKind;
@@ -115,17 +114,6 @@ public final class BodyParser {
   }
 
   private int places(YamlSection section) {
-    Optional<YamlNode.Text> places = section.optionalText("places");
-    if (places.isPresent() && !places.get().text().matches("[1-9][0-9]?")) {
-      context
-          .frameworkErrors()
-          .add(
-              places.get().location(),
-              Kind.BAD_VALUE,
-              places.get().text(),
-              "a whole number from 1 to 99");
-      return 1;
-    }
-    return places.map(text -> Integer.parseInt(text.text())).orElse(1);
+    return section.optionalText("places").map(context::count).orElse(1);
   }
 }

@@ -84,8 +84,7 @@ final class ChairParser {
   /** Parses the vice-chair, which is either a post or an agency's representative. */
   private ChairRule vice(YamlSection section) {
     return section
-        .required("vice")
-        .flatMap(section::text)
+        .requiredText("vice")
         .<ChairRule>map(
             id ->
                 context.names().has(SymbolKind.AGENCY, id.text())
@@ -109,7 +108,7 @@ final class ChairParser {
   }
 
   private ChairRule member(YamlSection section, String key) {
-    Optional<YamlNode.Text> id = section.required(key).flatMap(section::text);
+    Optional<YamlNode.Text> id = section.requiredText(key);
     id.filter(text -> !seats.containsKey(text.text()))
         .ifPresent(text -> context.names().reportUnresolved("seat", text, seats.keySet()));
     return id.map(text -> seats.get(text.text()))
@@ -143,16 +142,10 @@ final class ChairParser {
     boolean passes = section.flag("interest passes it on", false);
     LocalDate since =
         section
-            .required("since")
-            .flatMap(section::text)
+            .requiredText("since")
             .map(t -> FrameworkDateParser.parse(t, context.frameworkErrors()))
             .orElse(LocalDate.EPOCH);
-    Period every =
-        section
-            .required("every")
-            .flatMap(section::text)
-            .map(this::period)
-            .orElse(Period.ofYears(1));
+    Period every = section.requiredText("every").map(this::period).orElse(Period.ofYears(1));
     return turns.isEmpty()
         ? new ChairNotSet()
         : new ChairRotates(turns, every, since, ends, passes);
@@ -180,13 +173,7 @@ final class ChairParser {
 
   private Period period(YamlNode.Text text) {
     if (!text.text().matches("[1-9][0-9]? (year|month)s?")) {
-      context
-          .frameworkErrors()
-          .add(
-              text.location(),
-              Kind.BAD_VALUE,
-              text.text(),
-              "a number of years or months, such as 1 year");
+      context.reportBadValue(text, "a number of years or months, such as 1 year");
       return Period.ofYears(1);
     }
     int count = Integer.parseInt(text.text().substring(0, text.text().indexOf(' ')));
@@ -194,7 +181,7 @@ final class ChairParser {
   }
 
   private String post(YamlSection section, String key) {
-    return section.required(key).flatMap(section::text).map(this::post).orElse("");
+    return section.requiredText(key).map(this::post).orElse("");
   }
 
   private String post(YamlNode.Text id) {

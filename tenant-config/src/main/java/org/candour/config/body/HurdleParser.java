@@ -38,8 +38,7 @@ final class HurdleParser {
     return new Hurdles(
         voters,
         weights,
-        KeywordSet.AMONG.of(
-            section.required("share is").flatMap(section::text), context.frameworkErrors()),
+        KeywordSet.AMONG.of(section.requiredText("share is"), context.frameworkErrors()),
         hurdles);
   }
 
@@ -47,8 +46,7 @@ final class HurdleParser {
     return new Hurdle(
         new ThresholdParser(context).bar(section),
         new SeatSelectorParser(context).seats(section),
-        KeywordSet.COUNTED.of(
-            section.required("counts").flatMap(section::text), context.frameworkErrors()));
+        KeywordSet.COUNTED.of(section.requiredText("counts"), context.frameworkErrors()));
   }
 
   private String seat(String id, YamlNode.Text at) {
@@ -59,12 +57,6 @@ final class HurdleParser {
   }
 
   private int weight(YamlNode.Text text) {
-    if (!text.text().matches("0|[1-9][0-9]{0,3}")) {
-      context
-          .frameworkErrors()
-          .add(text.location(), Kind.BAD_VALUE, text.text(), "a whole number from 0 to 9999");
-      return 1;
-    }
-    return Integer.parseInt(text.text());
+    return context.wholeNumber(text, "0|[1-9][0-9]{0,3}", "a whole number from 0 to 9999");
   }
 }

@@ -53,9 +53,7 @@ final class QuorumParser {
     Optional<YamlNode> declared = body.node("quorum");
     if (declared.isPresent() && declared.get() instanceof YamlNode.Text text) {
       if (!text.text().equals("not set")) {
-        context
-            .frameworkErrors()
-            .add(text.location(), Kind.BAD_VALUE, text.text(), "a quorum, or “not set”");
+        context.reportBadValue(text, "a quorum, or “not set”");
       }
       return recommended.map(this::recommendation).orElse(QuorumNotSet.silent());
     }
@@ -132,7 +130,7 @@ final class QuorumParser {
         section.peek("of whom at most") || section.peek("of seats")
             ? Optional.empty()
             : section.optionalText("among").map(this::party);
-    if (section.optionalText("of").map(YamlNode.Text::text).equals(Optional.of(AGENCIES))) {
+    if (section.optionalString("of").equals(Optional.of(AGENCIES))) {
       if (count < 2) {
         section.reportError(Kind.NOT_TOGETHER, "at least: " + count, "of: " + AGENCIES);
       }
@@ -151,15 +149,7 @@ final class QuorumParser {
     section
         .optionalText("more than")
         .filter(text -> bar.whole() == 0)
-        .ifPresent(
-            text ->
-                context
-                    .frameworkErrors()
-                    .add(
-                        text.location(),
-                        Kind.BAD_VALUE,
-                        text.text(),
-                        "a share such as half or 2/3"));
+        .ifPresent(text -> context.reportBadValue(text, "a share such as half or 2/3"));
     return bar;
   }
 
@@ -183,17 +173,12 @@ final class QuorumParser {
     Optional<YamlNode.Text> maximum = section.optionalText("of whom at most");
     Share share = maximum.flatMap(this::share).orElse(Share.half());
     QuorumParty counted =
-        section
-            .required("in seats")
-            .flatMap(section::text)
-            .map(this::seatParty)
-            .orElse(QuorumParty.seat("", ""));
+        section.requiredText("in seats").map(this::seatParty).orElse(QuorumParty.seat("", ""));
     return new CappedQuorum(
         count,
         counted,
         share,
-        KeywordSet.CAPS.of(
-            section.required("share is").flatMap(section::text), context.frameworkErrors()),
+        KeywordSet.CAPS.of(section.requiredText("share is"), context.frameworkErrors()),
         remote);
   }
 
@@ -202,24 +187,13 @@ final class QuorumParser {
     if (plain.matches("[1-9]/[1-9]") && plain.charAt(0) < plain.charAt(2)) {
       return Optional.of(new Share(plain.charAt(0) - '0', plain.charAt(2) - '0'));
     }
-    context
-        .frameworkErrors()
-        .add(text.location(), Kind.BAD_VALUE, text.text(), "a share such as half or 2/3");
+    context.reportBadValue(text, "a share such as half or 2/3");
     return Optional.empty();
   }
 
   private int number(YamlNode.Text text) {
-    if (!text.text().matches("[1-9][0-9]?")) {
-      context
-          .frameworkErrors()
-          .add(
-              text.location(),
-              Kind.BAD_VALUE,
-              text.text(),
-              "a whole number from 1 to 99, or a share such as half or 2/3");
-      return 1;
-    }
-    return Integer.parseInt(text.text());
+    return context.wholeNumber(
+        text, "[1-9][0-9]?", "a whole number from 1 to 99, or a share such as half or 2/3");
   }
 
   private QuorumParty party(YamlNode.Text id) {

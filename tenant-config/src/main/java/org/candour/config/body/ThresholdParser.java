@@ -21,9 +21,7 @@ final class ThresholdParser {
   Threshold bar(YamlSection section) {
     Optional<YamlNode.Text> more = section.optionalText("more than");
     Optional<YamlNode.Text> least =
-        more.isPresent()
-            ? section.optionalText("at least")
-            : section.required("at least").flatMap(section::text);
+        more.isPresent() ? section.optionalText("at least") : section.requiredText("at least");
     if (more.isPresent() && least.isPresent()) {
       context
           .frameworkErrors()
@@ -47,13 +45,7 @@ final class ThresholdParser {
   private Optional<Threshold> of(YamlNode.Text text, boolean more) {
     Optional<Threshold> bar = share(text.text(), more).or(() -> number(text.text(), more));
     if (bar.isEmpty()) {
-      context
-          .frameworkErrors()
-          .add(
-              text.location(),
-              Kind.BAD_VALUE,
-              text.text(),
-              "a whole number, or a share such as half or 2/3");
+      context.reportBadValue(text, "a whole number, or a share such as half or 2/3");
     }
     return bar;
   }

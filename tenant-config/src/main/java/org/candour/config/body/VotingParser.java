@@ -65,12 +65,7 @@ final class VotingParser {
     declared
         .flatMap(body::text)
         .filter(text -> !text.text().equals("not set"))
-        .ifPresent(
-            t ->
-                context
-                    .frameworkErrors()
-                    .add(
-                        t.location(), Kind.BAD_VALUE, t.text(), "a way of deciding, or “not set”"));
+        .ifPresent(t -> context.reportBadValue(t, "a way of deciding, or “not set”"));
     return new VotingNotSet(recommended, adopted);
   }
 
@@ -89,7 +84,7 @@ final class VotingParser {
     if (section.has("hurdles")) {
       return new HurdleParser(context, seats).hurdles(section, voters);
     }
-    Optional<YamlNode.Text> way = section.required("way").flatMap(section::text);
+    Optional<YamlNode.Text> way = section.requiredText("way");
     String text = way.map(YamlNode.Text::text).orElse(AGREEMENT);
     Optional<Voting> known = Optional.ofNullable(method(text, voters));
     if (known.isEmpty()) {
@@ -142,8 +137,7 @@ final class VotingParser {
         section ->
             new CastingVote(
                 voters,
-                KeywordSet.CASTING.of(
-                    section.required("by").flatMap(section::text), context.frameworkErrors()),
+                KeywordSet.CASTING.of(section.requiredText("by"), context.frameworkErrors()),
                 except(section),
                 new CriterionParser(context).parseOptional(section, "when")));
   }

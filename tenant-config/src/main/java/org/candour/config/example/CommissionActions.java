@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.HoldsReviewRole;
@@ -56,8 +55,7 @@ final class CommissionActions {
     }
     if (section.has("choose")) {
       return Optional.of(
-          new ExampleCommand.Choose(
-              section.text("choose"), section.optionalText("reason").map(YamlNode.Text::text)));
+          new ExampleCommand.Choose(section.text("choose"), section.optionalString("reason")));
     }
     if (section.has("cost")) {
       Map<String, CostKind> kinds =

@@ -65,9 +65,9 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
     return new ExampleAction(
         section.location(),
         readers.moment(section, "at"),
-        section.optionalText("by").map(YamlNode.Text::text),
+        section.optionalString("by"),
         readers.time(section, "happened", ExampleDateParser::when),
-        section.optionalText("why").map(YamlNode.Text::text),
+        section.optionalString("why"),
         review,
         act(section, review.or(() -> defaultReview)),
         new NonReviewActionParser(readers).days(section, "office closed"));
@@ -143,7 +143,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
     if (section.has("escalate")) {
       return new ExampleCommand.Escalate(
           id(step(section, "escalate", review)),
-          section.optionalText("rung").map(YamlNode.Text::text),
+          section.optionalString("rung"),
           optionalMeeting(section));
     }
     if (section.has("add")) {
@@ -157,7 +157,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
           id(step(section, "contact", review)),
           POSITIONS.of(section.optionalText("with"), readers.frameworkErrors()),
           OUTCOMES.of(section.optionalText("result"), readers.frameworkErrors()),
-          section.optionalText("note").map(YamlNode.Text::text));
+          section.optionalString("note"));
     }
     if (section.has("disagree")) {
       return new ExampleCommand.Disagree(id(step(section, "disagree", review)));
@@ -226,8 +226,8 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
         readers.set(section, "abstains"),
         readers.set(section, "silent"),
         readers.set(section, "interests"),
-        section.optionalText("chair").map(YamlNode.Text::text),
-        section.optionalText("business").map(YamlNode.Text::text),
+        section.optionalString("chair"),
+        section.optionalString("business"),
         section.flag("votes", false),
         casting(section));
   }

@@ -2,7 +2,6 @@ package org.candour.config.example;
 
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Deputises;
@@ -38,8 +37,7 @@ record ExampleAppointmentParser(ExampleParseContext readers) {
       String body = body(section);
       return new Deputises(body, section.text("deputy for"));
     }
-    return new WorksFor(
-        section.optionalText("agency").map(YamlNode.Text::text).orElse(ExamplePeople.THE_TEAM));
+    return new WorksFor(section.optionalString("agency").orElse(ExamplePeople.THE_TEAM));
   }
 
   private String body(YamlSection section) {

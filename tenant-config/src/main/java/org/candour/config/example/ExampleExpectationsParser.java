@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 
 /** Parses the {@code then} section of an example. */
@@ -68,6 +67,6 @@ record ExampleExpectationsParser(ExampleParseContext readers) {
   }
 
   private static Optional<String> text(YamlSection section, String key) {
-    return section.optionalText(key).map(YamlNode.Text::text);
+    return section.optionalString(key);
   }
 }

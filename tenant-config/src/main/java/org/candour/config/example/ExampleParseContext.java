@@ -39,11 +39,7 @@ record ExampleParseContext(Framework framework, ErrorCollector frameworkErrors) 
   }
 
   String requiredReference(YamlSection section, String key, String kind, Collection<String> ids) {
-    return section
-        .required(key)
-        .flatMap(section::text)
-        .map(t -> checkReference(kind, t, ids))
-        .orElse("");
+    return section.requiredText(key).map(t -> checkReference(kind, t, ids)).orElse("");
   }
 
   Set<String> set(YamlSection section, String key) {

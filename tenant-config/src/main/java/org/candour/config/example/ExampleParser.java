@@ -62,7 +62,7 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
     int number = path.lastIndexOf('[');
     return new Example(
         of.id() + (number < 0 ? "[0]" : path.substring(number)),
-        row.optionalText("name").map(YamlNode.Text::text).orElse(of.name()),
+        row.optionalString("name").orElse(of.name()),
         row.location(),
         of.rules(),
         of.from(),

@@ -43,8 +43,7 @@ final class AnchorParser {
   /** Parses the future event under {@code before}. A step here means its planned date. */
   DeadlineAnchor before(YamlSection section) {
     return section
-        .required("before")
-        .flatMap(section::text)
+        .requiredText("before")
         .map(text -> steps.has(text.text()) ? planned(text) : anchor(text))
         .orElseGet(this::referral);
   }

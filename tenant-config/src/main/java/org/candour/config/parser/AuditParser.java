@@ -25,11 +25,11 @@ record AuditParser(FrameworkParseContext context, Rule ofMatter) {
   AuditRules rules(YamlSection section) {
     return new AuditRules(
         context.rules().optionalRule(section).orElse(ofMatter),
-        SCOPES.of(section.required("of").flatMap(section::text), context.frameworkErrors()),
+        SCOPES.of(section.requiredText("of"), context.frameworkErrors()),
         section.text("answered at"),
         section.texts("grades").stream().map(YamlNode.Text::text).toList(),
         List.copyOf(section.subsections("questions", this::question).values()),
-        section.optionalText("report").map(YamlNode.Text::text));
+        section.optionalString("report"));
   }
 
   private AuditRules.Standard question(YamlSection section) {

@@ -150,8 +150,7 @@ public final class CriterionParser {
                                 .map(stepSymbolTable -> stepSymbolTable.displayName(id, outcome))
                                 .orElse(outcome))
                     .collect(Collectors.joining(" or "));
-    return new Criterion.CameTo(
-        id, oneOf, section.optionalText("words").map(YamlNode.Text::text).orElse(description));
+    return new Criterion.CameTo(id, oneOf, section.optionalString("words").orElse(description));
   }
 
   /** Parses a test that one date is at most a given period before another. */
@@ -166,15 +165,7 @@ public final class CriterionParser {
     if (!within.matches()) {
       section
           .optionalText("within")
-          .ifPresent(
-              text ->
-                  context
-                      .frameworkErrors()
-                      .add(
-                          text.location(),
-                          Kind.BAD_VALUE,
-                          text.text(),
-                          "a period such as 24 months or 2 years"));
+          .ifPresent(text -> context.reportBadValue(text, "a period such as 24 months or 2 years"));
     }
     int count = within.matches() ? Integer.parseInt(within.group(1)) : 1;
     ChronoUnit unit =
@@ -194,7 +185,7 @@ public final class CriterionParser {
         count,
         unit,
         second.map(Field::id).orElse(""),
-        section.optionalText("words").map(YamlNode.Text::text).orElse(question));
+        section.optionalString("words").orElse(question));
   }
 
   private Criterion ofFact(YamlSection section) {
@@ -219,8 +210,7 @@ public final class CriterionParser {
         .forEach(factField -> section.reportError(Kind.NOT_TOGETHER, key, factField.label()));
     String label =
         section
-            .optionalText("words")
-            .map(YamlNode.Text::text)
+            .optionalString("words")
             .orElseGet(
                 () ->
                     field.map(Field::label).orElse("")
@@ -258,10 +248,7 @@ public final class CriterionParser {
           .ifPresent(f -> section.reportError(Kind.ANSWER_NOT_SAID, f.label()));
     }
     String label =
-        section
-            .optionalText("words")
-            .map(YamlNode.Text::text)
-            .orElseGet(() -> field.map(f -> label(f, oneOf)).orElse(""));
+        section.optionalString("words").orElseGet(() -> field.map(f -> label(f, oneOf)).orElse(""));
     return new Criterion.FactIs(field.map(Field::id).orElse(""), oneOf, label);
   }
 
@@ -293,19 +280,15 @@ public final class CriterionParser {
   }
 
   private Optional<Field> fact(YamlSection section, String key) {
-    Optional<YamlNode.Text> id = section.required(key).flatMap(section::text);
+    Optional<YamlNode.Text> id = section.requiredText(key);
     id.ifPresent(text -> context.names().check(vocabulary, text));
     return id.flatMap(text -> context.field(vocabulary, text.text()));
   }
 
   private int number(YamlSection section, String key) {
-    Optional<YamlNode.Text> text = section.required(key).flatMap(section::text);
-    if (text.isPresent() && !text.get().text().matches("[0-9]{1,3}")) {
-      context
-          .frameworkErrors()
-          .add(text.get().location(), Kind.BAD_VALUE, text.get().text(), "a whole number");
-      return 1;
-    }
-    return text.map(t -> Integer.parseInt(t.text())).orElse(1);
+    return section
+        .requiredText(key)
+        .map(text -> context.wholeNumber(text, "[0-9]{1,3}", "a whole number"))
+        .orElse(1);
   }
 }

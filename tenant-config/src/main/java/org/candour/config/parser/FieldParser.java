@@ -87,13 +87,7 @@ final class FieldParser {
             .map(Integer::parseInt)
             .filter(number -> number <= Field.HIGHEST_MAX_ROWS);
     if (declared.isPresent() && maximum.isEmpty()) {
-      context
-          .frameworkErrors()
-          .add(
-              declared.get().location(),
-              Kind.BAD_VALUE,
-              declared.get().text(),
-              "a whole number from 1 to " + Field.HIGHEST_MAX_ROWS);
+      context.reportBadValue(declared.get(), "a whole number from 1 to " + Field.HIGHEST_MAX_ROWS);
     }
     return maximum.orElse(Field.DEFAULT_MAX_ROWS);
   }
@@ -124,7 +118,7 @@ final class FieldParser {
   }
 
   private static Optional<String> none(YamlSection section) {
-    return section.optionalText("or none").map(YamlNode.Text::text);
+    return section.optionalString("or none");
   }
 
   private Field field(
@@ -139,7 +133,7 @@ final class FieldParser {
         new Field(
             id,
             section.text("name"),
-            section.optionalText("hint").map(YamlNode.Text::text),
+            section.optionalString("hint"),
             kind,
             options,
             section.flag("personal", true),
@@ -159,7 +153,7 @@ final class FieldParser {
   }
 
   private FieldKind kind(YamlSection section, KeywordSet<FieldKind> kinds) {
-    return kinds.of(section.required("takes").flatMap(section::text), context.frameworkErrors());
+    return kinds.of(section.requiredText("takes"), context.frameworkErrors());
   }
 
   /** Parses a coded list of ids and labels. */

@@ -29,7 +29,7 @@ record FigureConditionParser(
           text -> context.names().reportUnresolved("figure that can be used here", text, Set.of()));
     }
     String key = comparisons.keySet().stream().filter(section::has).findFirst().orElse("more than");
-    Optional<YamlNode.Text> bound = section.required(key).flatMap(section::text);
+    Optional<YamlNode.Text> bound = section.requiredText(key);
     Optional<RecordFigure> other =
         bound
             .flatMap(text -> RecordFigure.named(text.text()))
@@ -47,7 +47,7 @@ record FigureConditionParser(
         Objects.requireNonNull(comparisons.get(key)),
         amount.orElse(0L),
         other,
-        section.optionalText("words").map(YamlNode.Text::text));
+        section.optionalString("words"));
   }
 
   private static Optional<Long> amount(RecordFigure figure, String text) {

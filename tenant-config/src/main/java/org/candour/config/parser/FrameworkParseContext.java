@@ -56,6 +56,25 @@ public final class FrameworkParseContext {
     return errors;
   }
 
+  /** Reports a value that is not what its key takes, such as "a whole number". */
+  public void reportBadValue(YamlNode.Text value, String expected) {
+    errors.add(value.location(), Kind.BAD_VALUE, value.text(), expected);
+  }
+
+  /** Parses a number. If it does not match the pattern, reports an error and returns 1. */
+  public int wholeNumber(YamlNode.Text value, String pattern, String expected) {
+    if (!value.text().matches(pattern)) {
+      reportBadValue(value, expected);
+      return 1;
+    }
+    return Integer.parseInt(value.text());
+  }
+
+  /** Parses a number from 1 to 99. */
+  public int count(YamlNode.Text value) {
+    return wholeNumber(value, "[1-9][0-9]?", "a whole number from 1 to 99");
+  }
+
   /** Returns the parser that accumulates the standing duties. */
   public StandingDutiesParser duties() {
     return duties;

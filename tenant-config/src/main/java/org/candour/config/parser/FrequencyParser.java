@@ -58,7 +58,7 @@ public final class FrequencyParser {
 
   private Frequency after(YamlSection section) {
     Optional<YamlNode.Text> within = section.optionalText("within");
-    Optional<YamlNode.Text> after = section.required("after").flatMap(section::text);
+    Optional<YamlNode.Text> after = section.requiredText("after");
     String id = after.map(text -> context.names().check(SymbolKind.OCCASION, text)).orElse("");
     Limit limit = within.map(amounts::days).orElse(new Days(0));
     return new AfterOccasion(
@@ -82,7 +82,7 @@ public final class FrequencyParser {
   }
 
   private List<Frequency> counted(YamlSection section) {
-    int atLeast = section.required("at least").flatMap(section::text).map(this::count).orElse(1);
+    int atLeast = section.requiredText("at least").map(context::count).orElse(1);
     List<Frequency> all = new ArrayList<>();
     if (section.has("in any")) {
       section
@@ -99,7 +99,7 @@ public final class FrequencyParser {
   }
 
   private Frequency inEach(YamlSection section, int atLeast) {
-    Optional<YamlNode.Text> called = section.required("in each").flatMap(section::text);
+    Optional<YamlNode.Text> called = section.requiredText("in each");
     int months = KeywordSet.PERIODS.of(called, context.frameworkErrors());
     Month begins =
         KeywordSet.MONTHS.of(section.optionalText("beginning in"), context.frameworkErrors());
@@ -109,15 +109,5 @@ public final class FrequencyParser {
 
   private Frequency months(YamlSection section, String key, boolean usually) {
     return new InMonths(MonthListParser.of(section, key, context), usually);
-  }
-
-  private int count(YamlNode.Text text) {
-    if (!text.text().matches("[1-9][0-9]?")) {
-      context
-          .frameworkErrors()
-          .add(text.location(), Kind.BAD_VALUE, text.text(), "a whole number from 1 to 99");
-      return 1;
-    }
-    return Integer.parseInt(text.text());
   }
 }

@@ -42,21 +42,12 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
     Optional<YamlNode.Text> prefix = section.optionalText(PREFIX);
     prefix
         .filter(text -> !text.text().matches("[A-Z]{2,10}"))
-        .ifPresent(
-            text ->
-                context
-                    .frameworkErrors()
-                    .add(
-                        text.location(),
-                        FrameworkError.Kind.BAD_VALUE,
-                        text.text(),
-                        "2 to 10 capital letters"));
+        .ifPresent(text -> context.reportBadValue(text, "2 to 10 capital letters"));
     MatterType type =
         new MatterType(
             prefix.map(YamlNode.Text::text).orElse(""),
             section
-                .optionalText("register")
-                .map(YamlNode.Text::text)
+                .optionalString("register")
                 .orElseGet(() -> context.names().displayName(SymbolKind.REVIEW, section.id())),
             section.texts("columns").stream().map(YamlNode.Text::text).toList(),
             section.texts("score").stream().map(YamlNode.Text::text).toList(),
@@ -86,7 +77,7 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
             AUDIT,
             audit ->
                 new ScrutinyRules(
-                    audit.required("submitted at").flatMap(audit::text).map(steps::check),
+                    audit.requiredText("submitted at").map(steps::check),
                     new QuestionListParser(context).questions(audit, Set.of()),
                     diary))
         .orElse(new ScrutinyRules(Optional.empty(), List.of(), diary));

@@ -25,8 +25,7 @@ public final class PaperParser {
         section.text("name"),
         context.rules().of(section),
         section
-            .required("review")
-            .flatMap(section::text)
+            .requiredText("review")
             .map(id -> context.names().check(SymbolKind.REVIEW, id))
             .orElse(""),
         section.texts("drawn from").stream().map(YamlNode.Text::text).toList(),
@@ -60,6 +59,6 @@ public final class PaperParser {
   }
 
   private static Optional<String> step(YamlSection section, String key) {
-    return section.optionalText(key).map(YamlNode.Text::text);
+    return section.optionalString(key);
   }
 }

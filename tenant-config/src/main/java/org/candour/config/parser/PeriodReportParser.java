@@ -29,11 +29,10 @@ record PeriodReportParser(FrameworkParseContext context) {
     section.required("sections");
     List<String> counts = types(section, "counts");
     return new PeriodReportTemplate(
-        LENGTHS.of(section.required("for each").flatMap(section::text), context.frameworkErrors()),
-        KeywordSet.MONTHS.of(
-            section.required("year begins").flatMap(section::text), context.frameworkErrors()),
+        LENGTHS.of(section.requiredText("for each"), context.frameworkErrors()),
+        KeywordSet.MONTHS.of(section.requiredText("year begins"), context.frameworkErrors()),
         section.text("document"),
-        section.optionalText("strapline").map(YamlNode.Text::text),
+        section.optionalString("strapline"),
         List.copyOf(section.subsections("parts", this::part).values()),
         List.copyOf(section.subsections("sections", heading -> section(heading, counts)).values()));
   }
@@ -43,8 +42,8 @@ record PeriodReportParser(FrameworkParseContext context) {
     return new PeriodReportTemplate.Part(
         section.id(),
         section.text("name"),
-        section.optionalText("introduction").map(YamlNode.Text::text),
-        section.optionalText("about").map(YamlNode.Text::text));
+        section.optionalString("introduction"),
+        section.optionalString("about"));
   }
 
   private PeriodReportTemplate.Section section(YamlSection section, List<String> reportCounts) {
@@ -60,8 +59,8 @@ record PeriodReportParser(FrameworkParseContext context) {
     return new PeriodReportTemplate.Section(
         section.id(),
         section.text("name"),
-        section.optionalText("part").map(YamlNode.Text::text),
-        section.optionalText("hint").map(YamlNode.Text::text),
+        section.optionalString("part"),
+        section.optionalString("hint"),
         shows,
         counts.isEmpty() ? reportCounts : counts,
         questions,

@@ -16,10 +16,9 @@ record PublicationParser(FrameworkParseContext context, Rule ofStep) {
       new KeywordSet<>(false).and("public", false).and("every agency", true);
 
   PublicationRules rules(YamlSection section) {
-    Optional<String> document = section.optionalText("document").map(YamlNode.Text::text);
+    Optional<String> document = section.optionalString("document");
     return new PublicationRules(
-        KeywordSet.RELEASE_KINDS.of(
-            section.required("as").flatMap(section::text), context.frameworkErrors()),
+        KeywordSet.RELEASE_KINDS.of(section.requiredText("as"), context.frameworkErrors()),
         section
             .optionalText("to")
             .map(to -> TO_EVERY_AGENCY.of(Optional.of(to), context.frameworkErrors()))

@@ -81,7 +81,7 @@ final class QuestionListParser {
     List<YamlNode.Text> covered = section.texts("covers");
     covered.forEach(id -> references.add(new Reference(section.id(), id)));
     return new DocumentRules(
-        section.optionalText("signs off").map(YamlNode.Text::text),
+        section.optionalString("signs off"),
         section.texts("template").stream().map(YamlNode.Text::text).toList(),
         section.texts("linked from").stream().map(YamlNode.Text::text).toList(),
         section.texts("comments from").stream()

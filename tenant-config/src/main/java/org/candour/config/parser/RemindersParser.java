@@ -53,17 +53,6 @@ public final class RemindersParser {
   }
 
   private int days(YamlSection section, YamlNode node) {
-    Optional<YamlNode.Text> text = section.text(node);
-    if (text.isPresent() && !text.get().text().matches("[1-9][0-9]?")) {
-      context
-          .frameworkErrors()
-          .add(
-              text.get().location(),
-              Kind.BAD_VALUE,
-              text.get().text(),
-              "a whole number from 1 to 99");
-      return 1;
-    }
-    return text.map(number -> Integer.parseInt(number.text())).orElse(1);
+    return section.text(node).map(context::count).orElse(1);
   }
 }

@@ -15,17 +15,13 @@ record ReportParser(FrameworkParseContext context) {
     section.required("sections");
     return new ReportTemplate(
         section.text("name"),
-        section
-            .required("to")
-            .flatMap(section::text)
-            .map(owners::recipient)
-            .orElse(new Owner.Outside("")),
-        section.optionalText("address").map(YamlNode.Text::text),
-        section.optionalText("their reference").map(YamlNode.Text::text),
+        section.requiredText("to").map(owners::recipient).orElse(new Owner.Outside("")),
+        section.optionalString("address"),
+        section.optionalString("their reference"),
         requiredIds(section, "decided at"),
         requiredIds(section, "sent at"),
         section.optionalText("signed off by").map(owners::owner),
-        section.optionalText("key events in").map(YamlNode.Text::text),
+        section.optionalString("key events in"),
         List.copyOf(section.subsections("sections", this::section).values()));
   }
 
@@ -34,7 +30,7 @@ record ReportParser(FrameworkParseContext context) {
     return new ReportTemplate.Section(
         section.id(),
         section.text("name"),
-        section.optionalText("hint").map(YamlNode.Text::text),
+        section.optionalString("hint"),
         section.texts("shows").stream()
             .map(
                 text -> KeywordSet.REPORT_LISTINGS.of(Optional.of(text), context.frameworkErrors()))

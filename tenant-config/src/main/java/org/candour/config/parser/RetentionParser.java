@@ -3,7 +3,6 @@ package org.candour.config.parser;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.RetentionRules;
@@ -45,14 +44,14 @@ public final class RetentionParser {
   }
 
   private RetentionPeriod retentionPeriod(YamlSection section, List<String> reviews) {
-    int months = section.required("kept for").flatMap(section::text).map(this::months).orElse(1);
+    int months = section.requiredText("kept for").map(this::months).orElse(1);
     return new RetentionPeriod(months, reviews, context.rules().of(section));
   }
 
   private int months(YamlNode.Text text) {
     Matcher amount = AMOUNT.matcher(text.text());
     if (!amount.matches()) {
-      context.frameworkErrors().add(text.location(), Kind.BAD_VALUE, text.text(), AN_AMOUNT);
+      context.reportBadValue(text, AN_AMOUNT);
       return 1;
     }
     return Integer.parseInt(amount.group(1)) * (amount.group(2).equals("year") ? YEAR : 1);

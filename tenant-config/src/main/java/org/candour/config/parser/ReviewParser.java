@@ -64,7 +64,7 @@ public final class ReviewParser {
             .optionalText("until")
             .map(text -> FrameworkDateParser.parse(text, context.frameworkErrors())),
         step.blind(),
-        section.optionalText("otherwise").map(YamlNode.Text::text),
+        section.optionalString("otherwise"),
         step.mails(),
         section.subsection("report", new ReportParser(context)::report),
         matter,
@@ -83,8 +83,7 @@ public final class ReviewParser {
     return new WeightedCriterion(
         context.rules().of(section),
         section.text("name"),
-        KeywordSet.STRENGTHS.of(
-            section.required("strength").flatMap(section::text), context.frameworkErrors()),
+        KeywordSet.STRENGTHS.of(section.requiredText("strength"), context.frameworkErrors()),
         new CriterionParser(context).parseInline(section));
   }
 

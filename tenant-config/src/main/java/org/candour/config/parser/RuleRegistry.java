@@ -77,15 +77,11 @@ public final class RuleRegistry {
     return new Rule(
         new RuleId(id),
         section.text("says"),
-        KeywordSet.LEVELS.of(section.required("level").flatMap(section::text), errors),
-        section
-            .required("cites")
-            .flatMap(section::text)
-            .map(this::citation)
-            .orElse(new Citation("", "")),
-        section.optionalText("assumed").map(YamlNode.Text::text),
+        KeywordSet.LEVELS.of(section.requiredText("level"), errors),
+        section.requiredText("cites").map(this::citation).orElse(new Citation("", "")),
+        section.optionalString("assumed"),
         setAside(section),
-        national.isNational(id, section.optionalText("cites").map(YamlNode.Text::text).orElse("")),
+        national.isNational(id, section.optionalString("cites").orElse("")),
         national.departure(id));
   }
 
@@ -98,10 +94,7 @@ public final class RuleRegistry {
     for (YamlNode.Text post : section.texts("set aside by")) {
       posts.put(
           names.check(SymbolKind.POST, post), names.displayName(SymbolKind.POST, post.text()));
-      if (!section
-          .optionalText("level")
-          .map(YamlNode.Text::text)
-          .equals(Optional.of(OVERRIDABLE_LEVEL))) {
+      if (!section.optionalString("level").equals(Optional.of(OVERRIDABLE_LEVEL))) {
         errors.add(post.location(), Kind.SETS_NOTHING_ASIDE, OVERRIDABLE_LEVEL);
       }
     }

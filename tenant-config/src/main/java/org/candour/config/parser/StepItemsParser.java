@@ -46,7 +46,7 @@ record StepItemsParser(FrameworkParseContext context) {
         step.texts("in place of").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
         new PlanRules(
             new FieldParser(context).options(step, "action types"),
-            step.optionalText("for actions of type").map(YamlNode.Text::text),
+            step.optionalString("for actions of type"),
             step.flag("each says how", false)));
   }
 

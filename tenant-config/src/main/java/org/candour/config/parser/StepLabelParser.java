@@ -47,7 +47,7 @@ final class StepLabelParser {
   }
 
   private static Optional<String> text(YamlSection step, String key) {
-    return step.optionalText(key).map(YamlNode.Text::text).filter(text -> !text.isBlank());
+    return step.optionalString(key).filter(text -> !text.isBlank());
   }
 
   private StepLabels.Stage stage(YamlNode.Text name) {

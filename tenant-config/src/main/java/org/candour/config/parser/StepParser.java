@@ -262,7 +262,7 @@ final class StepParser {
 
   /** Parses the text of the notification email, which requires recipients under {@code tells}. */
   private void notice(YamlSection section) {
-    Optional<String> message = section.optionalText("notice says").map(YamlNode.Text::text);
+    Optional<String> message = section.optionalString("notice says");
     if (message.isPresent()) {
       mails.put(section.id(), new StepMailSettings(Optional.empty(), message));
       if (!section.peek("tells")) {
@@ -310,7 +310,7 @@ final class StepParser {
         List.copyOf(options.values()),
         escalationPath(section),
         section.flag("recommends", false),
-        section.optionalText("business").map(YamlNode.Text::text),
+        section.optionalString("business"),
         businessWhen(section),
         withoutMeeting(section, common.owner()),
         labels.labels(section));
@@ -335,8 +335,7 @@ final class StepParser {
   /** Parses the escalation path. The key is required, even if its value is "not set". */
   private Optional<String> escalationPath(YamlSection section) {
     return section
-        .required("if they disagree")
-        .flatMap(section::text)
+        .requiredText("if they disagree")
         .filter(text -> !text.text().equals(NOT_SET))
         .map(text -> context.names().check(SymbolKind.LADDER, text));
   }
@@ -372,7 +371,7 @@ final class StepParser {
 
   private Step endorsement(YamlSection section) {
     checkIdentity(section);
-    String decision = section.optionalText("on").map(YamlNode.Text::text).orElse("");
+    String decision = section.optionalString("on").orElse("");
     Map<String, EndorsementOutcome> outcomes =
         section.subsections("outcomes", outcome -> outcome(outcome, decision));
     Common common = common(section, outcomes.keySet(), Optional.empty());
@@ -384,10 +383,9 @@ final class StepParser {
         common.limits(),
         common.owner(),
         common.questions(),
-        section.required("on").flatMap(section::text).map(steps::check).orElse(""),
+        section.requiredText("on").map(steps::check).orElse(""),
         List.copyOf(outcomes.values()),
-        KeywordSet.SILENCE.of(
-            section.required("silence means").flatMap(section::text), context.frameworkErrors()),
+        KeywordSet.SILENCE.of(section.requiredText("silence means"), context.frameworkErrors()),
         section
             .optionalText("returns")
             .map(text -> KeywordSet.TIMES.of(Optional.of(text), context.frameworkErrors())),
@@ -418,8 +416,7 @@ final class StepParser {
     return new EndorsementOutcome(
         section.id(),
         section.text("name"),
-        KeywordSet.EFFECTS.of(
-            section.required("then").flatMap(section::text), context.frameworkErrors()),
+        KeywordSet.EFFECTS.of(section.requiredText("then"), context.frameworkErrors()),
         sequel(section),
         section.texts("rules out").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
         instead,

@@ -147,7 +147,7 @@ final class TimeAmountParser {
   Optional<Limit> target(YamlNode.Text text) {
     Optional<Limit> aim = day(text.text()).or(() -> amount(text.text()));
     if (aim.isEmpty() && !text.text().equals("yes") && !text.text().equals("no")) {
-      context.frameworkErrors().add(text.location(), Kind.BAD_VALUE, text.text(), A_TARGET);
+      context.reportBadValue(text, A_TARGET);
     }
     return aim;
   }
@@ -172,7 +172,7 @@ final class TimeAmountParser {
                         ? plain(text.text())
                         : Optional.empty());
     if (period.isEmpty()) {
-      context.frameworkErrors().add(text.location(), Kind.BAD_VALUE, text.text(), AN_INTERVAL);
+      context.reportBadValue(text, AN_INTERVAL);
     }
     return new Recurrence(period.orElse(new Months(1, false)), fromTheLast);
   }
@@ -218,7 +218,7 @@ final class TimeAmountParser {
   private BlackoutDays.EachYear eachYear(YamlNode.Text text) {
     Matcher both = TWO_DAYS.matcher(text.text());
     if (!both.matches()) {
-      context.frameworkErrors().add(text.location(), Kind.BAD_VALUE, text.text(), DAYS_OF_YEAR);
+      context.reportBadValue(text, DAYS_OF_YEAR);
       return new BlackoutDays.EachYear(NO_DAY, NO_DAY);
     }
     return new BlackoutDays.EachYear(

@@ -243,8 +243,7 @@ final class TimeLimitParser {
       return by(by.get(), section);
     }
     return section
-        .required("within")
-        .flatMap(section::text)
+        .requiredText("within")
         .map(
             text ->
                 new TimeLimitShape.Within(

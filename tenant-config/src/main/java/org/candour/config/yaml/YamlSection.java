@@ -156,9 +156,19 @@ public final class YamlSection {
     return node(key).flatMap(this::text);
   }
 
+  /** Returns the text of an optional key, without its location. */
+  public Optional<String> optionalString(String key) {
+    return optionalText(key).map(YamlNode.Text::text);
+  }
+
+  /** Returns the text of a required key, recording an error if it is missing. */
+  public Optional<YamlNode.Text> requiredText(String key) {
+    return required(key).flatMap(this::text);
+  }
+
   /** Returns the text of a required key, or an empty string if it is missing. */
   public String text(String key) {
-    return required(key).flatMap(this::text).map(YamlNode.Text::text).orElse("");
+    return requiredText(key).map(YamlNode.Text::text).orElse("");
   }
 
   /** Returns a node as text, reporting an error if it is blank or not a scalar. */
