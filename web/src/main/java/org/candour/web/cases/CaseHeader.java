@@ -102,7 +102,11 @@ public record CaseHeader(
 
   /** Returns the URL of a case. */
   public static String url(Caller caller, String reference) {
-    return Urls.of("p", caller.user().partnership().value(), "cases", reference);
+    return Urls.inPartnership(caller, "cases", reference);
+  }
+
+  public static String url(CaseView view) {
+    return url(view.caller(), view.reference());
   }
 
   /**
@@ -127,8 +131,7 @@ public record CaseHeader(
     if (view.assessment().matter().isEmpty()) {
       return subpage(caller, view.reference(), view.title(), title);
     }
-    Link business =
-        Link.to("Business", Urls.of("p", caller.user().partnership().value(), "business"));
+    Link business = Link.to("Business", Urls.inPartnership(caller, "business"));
     return Page.of(caller, MenuSection.BUSINESS, title)
         .withBreadcrumbs(business, Link.to(view.title(), url(caller, view.reference())));
   }
@@ -140,15 +143,13 @@ public record CaseHeader(
   }
 
   private static Link list(Caller caller) {
-    return Link.to("Cases", Urls.of("p", caller.user().partnership().value(), "cases"));
+    return Link.to("Cases", Urls.inPartnership(caller, "cases"));
   }
 
   /** Returns the URL of the report on a period that a matter produces; empty if it has none. */
   public static String periodReportUrl(Caller caller, MatterView matter) {
     return PeriodReportTemplate.of(matter.type()).isPresent()
-        ? Urls.of("p", caller.user().partnership().value(), "reports")
-            + "?reference="
-            + Urls.encode(matter.reference())
+        ? Urls.inPartnership(caller, "reports") + "?reference=" + Urls.encode(matter.reference())
         : "";
   }
 

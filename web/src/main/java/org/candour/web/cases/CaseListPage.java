@@ -65,7 +65,7 @@ public record CaseListPage(
 
   static CaseListPage of(
       SearchResults results, Caller caller, String text, CaseListFilter filter, Instant now) {
-    String base = Urls.of("p", caller.user().partnership().value());
+    String base = Urls.inPartnership(caller);
     ListRows.Page<ListRows.CaseRow> page = results.cases();
     boolean onlyThisPage = !results.notSearched().isEmpty() && page.pages() > 1;
     return new CaseListPage(

@@ -51,7 +51,7 @@ public record CaseNavigation(List<Link> tabs, List<Link> more) {
 
   /** Returns pages that the reader would not think to look for under the name of a tab. */
   private static List<Link> shortcuts(CaseView view, Set<CaseTab> ofRole) {
-    String base = CaseHeader.url(view.caller(), view.reference());
+    String base = CaseHeader.url(view);
     List<Link> links = new ArrayList<>();
     if (!ofRole.contains(CaseTab.HISTORY)) {
       links.add(Link.to("Notes", base + "/history#notes"));

@@ -70,7 +70,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
       notices.add(
           Link.to(
               "Invited members count once they accept. Check who is waiting on the People page",
-              Urls.of("p", view.caller().user().partnership().value(), "people")));
+              Urls.inPartnership(view.caller(), "people")));
     }
     if (!pages.withheldReasons().isEmpty()) {
       notices.add(Link.to("Some information is hidden from you for now", base + "/steps#unseen"));

@@ -49,10 +49,7 @@ enum CaseTab {
 
   Link link(CaseView view, boolean active) {
     boolean managesMatter = this == MANAGE && view.assessment().matter().isPresent();
-    return new Link(
-        managesMatter ? "Manage" : label,
-        CaseHeader.url(view.caller(), view.reference()) + path,
-        active);
+    return new Link(managesMatter ? "Manage" : label, CaseHeader.url(view) + path, active);
   }
 
   boolean hasContent(CaseView view) {

@@ -41,7 +41,6 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
 
   /** Returns the URL of the correction form. */
   String href() {
-    return CaseHeader.url(view.caller(), view.reference())
-        + Urls.of("history", Long.toString(entry.sequence()), "correct");
+    return CaseHeader.url(view) + Urls.of("history", Long.toString(entry.sequence()), "correct");
   }
 }

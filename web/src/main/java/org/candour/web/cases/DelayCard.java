@@ -64,6 +64,6 @@ public record DelayCard(
   }
 
   public static String url(CaseView view, String review) {
-    return CaseHeader.url(view.caller(), view.reference()) + Urls.of("reviews", review, "delay");
+    return CaseHeader.url(view) + Urls.of("reviews", review, "delay");
   }
 }

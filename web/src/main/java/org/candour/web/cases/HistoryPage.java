@@ -26,7 +26,7 @@ public record HistoryPage(
 
   /** Returns the parts of the History tab that the reader can use, marking the one at this path. */
   public static List<Link> sections(CaseView view, String page) {
-    String base = CaseHeader.url(view.caller(), view.reference());
+    String base = CaseHeader.url(view);
     String history = view.assessment().matter().isPresent() ? "History" : "Case history";
     List<Link> sections = new ArrayList<>();
     sections.add(new Link(history, base + "/history", page.equals("/history")));

@@ -72,8 +72,7 @@ public record MeetingBooking(
             .min(Comparator.naturalOrder())
             .map(LondonTime::format)
             .orElse(""),
-        CaseHeader.stepsUrl(CaseHeader.url(view.caller(), view.reference()), review)
-            + Urls.of(id, "plan-meeting"),
+        CaseHeader.stepsUrl(CaseHeader.url(view), review) + Urls.of(id, "plan-meeting"),
         view.meetings().stream()
             .filter(meeting -> meeting.review().equals(review) && meeting.step().equals(id))
             .anyMatch(

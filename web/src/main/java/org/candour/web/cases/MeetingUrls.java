@@ -18,7 +18,6 @@ public final class MeetingUrls {
   }
 
   private static String meeting(CaseView view, CaseView.MeetingLink link) {
-    return Urls.of(
-        "p", view.caller().user().partnership().value(), "meetings", link.body(), link.meeting());
+    return Urls.inPartnership(view.caller(), "meetings", link.body(), link.meeting());
   }
 }

@@ -62,9 +62,7 @@ public class NextTask {
         .findFirst()
         .filter(row -> !startsAtCase(row, view))
         .map(row -> PageResponses.redirectToTask(new TaskLinks(view).url(row), message))
-        .orElseGet(
-            () ->
-                PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()), message));
+        .orElseGet(() -> PageResponses.redirectTo(CaseHeader.url(view), message));
   }
 
   /** An agency contact reads the request before starting a return. */

@@ -28,7 +28,7 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
   /** Returns the summary, or none if the step neither agrees nor follows up a plan. */
   public static List<PlanSummary> of(CaseView view, String review, Step step) {
     ActionPlan plan = view.assessment().plan().ofReview(review);
-    String url = CaseHeader.url(view.caller(), view.reference()) + "/actions";
+    String url = CaseHeader.url(view) + "/actions";
     if (step.items().makesPlan()) {
       return List.of(
           new PlanSummary(

@@ -42,7 +42,7 @@ public record RequestOptions(
               .toList());
     }
     String address =
-        CaseHeader.url(view.caller(), view.reference())
+        CaseHeader.url(view)
             + Urls.of("returns", of.review().review(), of.duty().id(), of.agency());
     return new RequestOptions(
         of.dueDate().isPresent() ? address + "/more-time" : "",

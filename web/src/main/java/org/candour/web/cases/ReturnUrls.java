@@ -12,7 +12,7 @@ public final class ReturnUrls {
   private ReturnUrls() {}
 
   public static String tab(CaseView view) {
-    return CaseHeader.url(view.caller(), view.reference()) + TAB;
+    return CaseHeader.url(view) + TAB;
   }
 
   /** Returns the address of one agency's return, below which its other pages lie. */
@@ -39,14 +39,13 @@ public final class ReturnUrls {
   }
 
   private static String step(CaseView view, AgencyReturn of) {
-    return CaseHeader.stepsUrl(
-            CaseHeader.url(view.caller(), view.reference()), of.review().review())
+    return CaseHeader.stepsUrl(CaseHeader.url(view), of.review().review())
         + Urls.of(of.duty().id());
   }
 
   /** Returns the URL of the request form, to which chases are also posted. */
   public static String request(CaseView view, String review) {
-    return CaseHeader.url(view.caller(), view.reference()) + Urls.of("reviews", review, "agencies");
+    return CaseHeader.url(view) + Urls.of("reviews", review, "agencies");
   }
 
   public static String request(CaseView view, String review, String step) {

@@ -22,7 +22,7 @@ public record TaskLinks(CaseView view) {
 
   /** Returns the page for a row of the reader's task list. */
   public String url(CaseTaskList.Row row) {
-    String listed = Urls.of("p", view.caller().user().partnership().value()) + row.listed().path();
+    String listed = Urls.inPartnership(view.caller()) + row.listed().path();
     if (row.listed().kind() == ListedTask.Kind.CHASE) {
       return listed + "#waiting";
     }
@@ -44,13 +44,13 @@ public record TaskLinks(CaseView view) {
         .min(Task.mostUrgent(now))
         .map(this::url)
         .orElse(
-            CaseHeader.url(view.caller(), view.reference())
+            CaseHeader.url(view)
                 + "/steps"
                 + (ofCase ? "#the-case" : "#review-" + Urls.encode(review)));
   }
 
   public String url(Task task) {
-    String base = CaseHeader.url(view.caller(), view.reference());
+    String base = CaseHeader.url(view);
     return switch (task.kind()) {
       case RECHECK -> base + "/steps#again";
       case CONFIRM_DETAILS -> base + detailsPath(task);
@@ -71,7 +71,7 @@ public record TaskLinks(CaseView view) {
               .flatMap(decision -> meeting(task.review(), decision))
               .map(link -> MeetingUrls.pack(view, link))
               .orElse(base + "/meetings");
-      case APPOINT_MEMBERS -> Urls.of("p", view.caller().user().partnership().value(), "people");
+      case APPOINT_MEMBERS -> Urls.inPartnership(view.caller(), "people");
       case CHECK_DELIVERY -> form(task, "do");
       case DECIDE_AT_MEETING ->
           meetingUrl(task.review(), status(task)).orElseGet(() -> form(task, "plan-meeting"));
@@ -82,7 +82,7 @@ public record TaskLinks(CaseView view) {
   }
 
   private String sectionUrl(Task task) {
-    return Urls.of("p", view.caller().user().partnership().value(), "reports")
+    return Urls.inPartnership(view.caller(), "reports")
         + "?reference="
         + Urls.encode(view.reference())
         + "&section="
@@ -126,8 +126,7 @@ public record TaskLinks(CaseView view) {
   }
 
   String form(String review, String step, String act) {
-    return CaseHeader.stepsUrl(CaseHeader.url(view.caller(), view.reference()), review)
-        + Urls.of(step, act);
+    return CaseHeader.stepsUrl(CaseHeader.url(view), review) + Urls.of(step, act);
   }
 
   private static String act(StepStatus status) {

@@ -43,7 +43,7 @@ public record Page(
 
   /** Creates the layout for a partnership page in the given menu section. */
   public static Page of(Caller caller, MenuSection section, String title) {
-    String base = Urls.of("p", caller.user().partnership().value());
+    String base = Urls.inPartnership(caller);
     return new Page(
         title,
         false,

@@ -9,7 +9,7 @@ public final class PartnershipLinks {
 
   /** Returns the links for the user's role. The business unit's menu leads to everything. */
   public static List<Link> outsideMenu(Caller caller) {
-    String base = Urls.of("p", caller.user().partnership().value());
+    String base = Urls.inPartnership(caller);
     Link settings = Link.to("People and policy", base + MenuSection.SETTINGS.path());
     Link cases = Link.to("Your cases", base + "/cases");
     Link refer = Link.to("Refer a case", base + "/refer");

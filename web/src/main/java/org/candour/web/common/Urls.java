@@ -3,6 +3,7 @@ package org.candour.web.common;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import org.candour.application.common.request.Caller;
 
 /** Builds and checks page URLs. HTML escaping does not make a URL safe, so that is done here. */
 public final class Urls {
@@ -23,6 +24,11 @@ public final class Urls {
       path.append('/').append(encode(segment));
     }
     return path.toString();
+  }
+
+  /** Builds a path below the caller's partnership. */
+  public static String inPartnership(Caller caller, String... segments) {
+    return of("p", caller.user().partnership().value()) + of(segments);
   }
 
   /** Percent-encodes a query value or path segment. */

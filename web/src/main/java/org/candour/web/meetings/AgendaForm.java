@@ -132,7 +132,7 @@ record AgendaForm(
   }
 
   private AgendaPage page(FormData data) {
-    String address = CaseHeader.url(view.caller(), view.reference());
+    String address = CaseHeader.url(view);
     return new AgendaPage(
         CaseHeader.name(view),
         address + Urls.of("reviews", review, "steps", step.step().id(), "plan-meeting"),

@@ -21,7 +21,7 @@ public record MeetingListPage(String bookUrl, List<Row> ahead, List<Row> past, L
   public record Row(String body, String when, String href, String items) {}
 
   static MeetingListPage of(List<MeetingRow> all, Caller caller, Instant now, boolean canBook) {
-    String base = Urls.of("p", caller.user().partnership().value(), "meetings");
+    String base = Urls.inPartnership(caller, "meetings");
     Comparator<MeetingRow> soonest = Comparator.comparing(m -> m.startsAt().start());
     return new MeetingListPage(
         canBook ? base + "/call" : "",

@@ -25,7 +25,7 @@ public final class MeetingPage {
 
   /** Returns the URL of a meeting. */
   public static String address(Caller caller, String body, String meeting) {
-    return Urls.of("p", caller.user().partnership().value(), "meetings", body, meeting);
+    return Urls.inPartnership(caller, "meetings", body, meeting);
   }
 
   /** Redirects from a URL whose page is now part of another. The query can restore a form. */
@@ -51,6 +51,6 @@ public final class MeetingPage {
   }
 
   static Link list(Caller caller) {
-    return Link.to("Meetings", Urls.of("p", caller.user().partnership().value(), "meetings"));
+    return Link.to("Meetings", Urls.inPartnership(caller, "meetings"));
   }
 }

@@ -24,7 +24,7 @@ public final class PeopleUrls {
   private PeopleUrls() {}
 
   static String people(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "people");
+    return Urls.inPartnership(caller, "people");
   }
 
   /**
@@ -105,20 +105,17 @@ public final class PeopleUrls {
       tabs.add(
           new Link(
               "Organisations",
-              Urls.of("p", caller.user().partnership().value(), ORGANISATIONS),
+              Urls.inPartnership(caller, ORGANISATIONS),
               activeTab.equals(ORGANISATIONS)));
     }
     tabs.add(tab(caller, "Membership", "/seats", activeTab));
-    tabs.add(
-        Link.to("Non-working days", Urls.of("p", caller.user().partnership().value(), "calendar")));
+    tabs.add(Link.to("Non-working days", Urls.inPartnership(caller, "calendar")));
     if (readsHistory) {
       tabs.add(tab(caller, "History", "/history", activeTab));
     }
     if (caller.canSeeAccessLog()) {
       tabs.add(tab(caller, "Access log", ACCESS_LOG, activeTab));
-      tabs.add(
-          Link.to(
-              "Refused actions", Urls.of("p", caller.user().partnership().value(), "refusals")));
+      tabs.add(Link.to("Refused actions", Urls.inPartnership(caller, "refusals")));
     }
     return tabs;
   }

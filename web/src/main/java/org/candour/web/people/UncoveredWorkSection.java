@@ -32,7 +32,7 @@ public record UncoveredWorkSection(List<String> seats, List<Row> due) {
   }
 
   private static Row row(ListRows.WorkRow row, Caller caller) {
-    String base = Urls.of("p", caller.user().partnership().value());
+    String base = Urls.inPartnership(caller);
     return new Row(
         row.stepName(),
         base + (row.reference().isEmpty() ? Urls.of("work") : Urls.of("cases", row.reference())),

@@ -45,7 +45,7 @@ public class DraftUndoHandler {
             ? new PolicyDraftCommand.UndoUpTo(draft, revision, upTo)
             : new PolicyDraftCommand.UndoRevision(draft, revision);
 
-    String home = Urls.of("p", caller.user().partnership().value(), "policy", "draft");
+    String home = Urls.inPartnership(caller, "policy", "draft");
 
     // The reasons are the text of the page, which has no fields and no error summary.
     List<Reason> refusal = new ArrayList<>();

@@ -85,17 +85,14 @@ public class PolicyController extends AbstractController {
                   .orElse("Change this policy"),
               policy + "/draft",
               true));
-      links.add(
-          Link.to(
-              "Try it in a practice area",
-              Urls.of("p", caller.user().partnership().value(), "sandbox")));
+      links.add(Link.to("Try it in a practice area", Urls.inPartnership(caller, "sandbox")));
     }
     links.add(Link.to("Versions", policy + "/versions"));
     return links;
   }
 
   private static String policyUrl(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "policy");
+    return Urls.inPartnership(caller, "policy");
   }
 
   private static String continueDraftLabel(DraftView draft) {

@@ -88,10 +88,7 @@ public record AuditFormPage(
         auditView.audit().rules().hasSubjects(),
         status(view),
         auditView.canModerate(view.agency()) ? urls.moderation(view.agency().id()) : "",
-        CaseHeader.url(matter.caller(), matter.reference())
-            + "/files?to="
-            + Urls.encode(agencyReturn)
-            + "#attach",
+        CaseHeader.url(matter) + "/files?to=" + Urls.encode(agencyReturn) + "#attach",
         grades,
         lines(view));
   }

@@ -78,7 +78,7 @@ public record AuditPage(
   }
 
   private static String requestUrl(AuditView view) {
-    return CaseHeader.url(view.caseView().caller(), view.caseView().reference())
+    return CaseHeader.url(view.caseView())
         + Urls.of("reviews", view.review().review(), "agencies")
         + "?step="
         + Urls.encode(view.audit().rules().returns());

@@ -43,7 +43,7 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
   static SectionEditor editor(AuditReport report, String id) {
     AuditReport.Section section = report.section(id).orElseThrow();
     CaseView matter = report.view().caseView();
-    String base = CaseHeader.url(matter.caller(), matter.reference());
+    String base = CaseHeader.url(matter);
     String step =
         Urls.of(
             "reviews",

@@ -9,8 +9,7 @@ public record AuditUrls(String base) {
   static final String NEW = "new";
 
   static AuditUrls of(AuditView view) {
-    return new AuditUrls(
-        CaseHeader.url(view.caseView().caller(), view.caseView().reference()) + "/audit");
+    return new AuditUrls(CaseHeader.url(view.caseView()) + "/audit");
   }
 
   public String questions() {

@@ -81,7 +81,7 @@ public record CaseLearningPanel(List<Review> reviews) {
   }
 
   private static List<Link> tasks(CaseView view, CaseLearning.OfReview review) {
-    String base = CaseHeader.url(view.caller(), view.reference());
+    String base = CaseHeader.url(view);
     List<Link> links = new ArrayList<>();
     for (StepStatus step : review.review().steps()) {
       if (step.state() == StepStatus.State.OPEN
@@ -105,7 +105,7 @@ public record CaseLearningPanel(List<Review> reviews) {
                     entry.sequence() == sequence
                         && !view.caller().closed()
                         && new CorrectableEntry(view, entry).mayBeCorrected())
-        ? CaseHeader.url(view.caller(), view.reference())
+        ? CaseHeader.url(view)
             + Urls.of("history", Long.toString(sequence), "correct")
             + "?field="
             + CorrectionEvent.Corrected.WITHDRAWN

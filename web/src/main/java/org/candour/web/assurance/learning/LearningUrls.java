@@ -15,7 +15,7 @@ public final class LearningUrls {
   private LearningUrls() {}
 
   static String library(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "learning");
+    return Urls.inPartnership(caller, "learning");
   }
 
   static String theme(Caller caller, String theme) {
@@ -73,6 +73,6 @@ public final class LearningUrls {
   }
 
   static String register(Caller caller, ReviewType type) {
-    return Urls.of("p", caller.user().partnership().value(), "business", type.id());
+    return Urls.inPartnership(caller, "business", type.id());
   }
 }

@@ -43,7 +43,7 @@ public record ScrutinyNotesPage(
     return new ScrutinyNotesPage(
         CaseHeader.of(view, "/history"),
         HistoryPage.sections(view, "/scrutiny"),
-        CaseHeader.url(view.caller(), view.reference()) + "/scrutiny",
+        CaseHeader.url(view) + "/scrutiny",
         view.history().stream().flatMap(entry -> note(entry, view)).toList(),
         view.caller().scrutineer(),
         Stream.of(Note.values()).map(kind -> new Option(code(kind), label(kind))).toList(),

@@ -12,11 +12,11 @@ final class ScrutinyUrls {
   private ScrutinyUrls() {}
 
   static String reviews(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "scrutiny");
+    return Urls.inPartnership(caller, "scrutiny");
   }
 
   static String figures(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "spreadsheets", "figures");
+    return Urls.inPartnership(caller, "spreadsheets", "figures");
   }
 
   static String samples(Caller caller) {
@@ -28,7 +28,7 @@ final class ScrutinyUrls {
   }
 
   static String caseUrl(Caller caller, String reference) {
-    return Urls.of("p", caller.user().partnership().value(), "cases", reference);
+    return Urls.inPartnership(caller, "cases", reference);
   }
 
   static Page page(Caller caller, String title) {
@@ -39,9 +39,7 @@ final class ScrutinyUrls {
     return List.of(
         new Link("Reviews", reviews(caller), true),
         Link.to("Audits", WorkspaceUrls.auditList(caller)),
-        Link.to(
-            "Declined referrals",
-            Urls.of("p", caller.user().partnership().value(), "referrals") + "?show=declined"),
-        Link.to("Refused actions", Urls.of("p", caller.user().partnership().value(), "refusals")));
+        Link.to("Declined referrals", Urls.inPartnership(caller, "referrals") + "?show=declined"),
+        Link.to("Refused actions", Urls.inPartnership(caller, "refusals")));
   }
 }

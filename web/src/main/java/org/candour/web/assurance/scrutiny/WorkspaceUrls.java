@@ -45,7 +45,7 @@ public final class WorkspaceUrls {
   }
 
   static String base(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value());
+    return Urls.inPartnership(caller);
   }
 
   /** The business unit finds audits in their register, or under Business if there are several. */

@@ -57,7 +57,7 @@ public class AccessRequestController extends AbstractController {
   }
 
   static String caseListUrl(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "cases");
+    return Urls.inPartnership(caller, "cases");
   }
 
   static FormFlow flow(Caller caller) {
@@ -73,7 +73,6 @@ public class AccessRequestController extends AbstractController {
         "access/ask.vm",
         Page.of(caller, MenuSection.CASES, "Request access to a case")
             .withBreadcrumbs(Link.to("Cases", caseListUrl(caller))),
-        new View(
-            Urls.of("p", caller.user().partnership().value(), "ask-access"), caseListUrl(caller)));
+        new View(Urls.inPartnership(caller, "ask-access"), caseListUrl(caller)));
   }
 }

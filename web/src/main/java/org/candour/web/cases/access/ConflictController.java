@@ -55,7 +55,7 @@ public class ConflictController extends AbstractController {
   }
 
   private static FormPage page(CaseView view) {
-    String back = CaseHeader.url(view.caller(), view.reference());
+    String back = CaseHeader.url(view);
     return new FormPage(
         "access/conflict.vm",
         CaseHeader.subpage(view, "Declare a conflict of interest"),

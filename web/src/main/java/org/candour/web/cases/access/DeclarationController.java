@@ -95,8 +95,7 @@ public class DeclarationController extends AbstractController {
   }
 
   private String returnUrl(CaseView view) {
-    return DeclarationLinks.returnPath(view.caller(), next)
-        .orElse(CaseHeader.url(view.caller(), view.reference()));
+    return DeclarationLinks.returnPath(view.caller(), next).orElse(CaseHeader.url(view));
   }
 
   private FormFlow flow(CaseView view) {

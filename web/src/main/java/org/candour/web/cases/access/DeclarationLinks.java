@@ -32,7 +32,7 @@ public final class DeclarationLinks {
 
   /** Accepts only a plain path in the caller's partnership, to prevent an open redirect. */
   public static Optional<String> returnPath(Caller caller, String next) {
-    String partnership = Urls.of("p", caller.user().partnership().value());
+    String partnership = Urls.inPartnership(caller);
     return Optional.of(next)
         .filter(
             path ->

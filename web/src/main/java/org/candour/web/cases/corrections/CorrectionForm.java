@@ -138,7 +138,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   }
 
   private FormPage page(String template, List<FieldError> errors) {
-    String history = CaseHeader.url(view.caller(), view.reference()) + "/history";
+    String history = CaseHeader.url(view) + "/history";
     CorrectionPage.Change change =
         new CorrectionPage.Change(
             field().map(Field::label).orElse(correctsEventTime() ? "When it happened" : ""),

@@ -92,7 +92,7 @@ public class SetAsideController extends AbstractController {
         .submit(
             data,
             options -> caseService.execute(user(), reference, command(data), options),
-            CaseHeader.url(view.caller(), view.reference()),
+            CaseHeader.url(view),
             FlashMessage.RECORDED);
   }
 
@@ -167,7 +167,7 @@ public class SetAsideController extends AbstractController {
   }
 
   private static FormPage page(String template, CaseView view, FormData data) {
-    String back = CaseHeader.url(view.caller(), view.reference());
+    String back = CaseHeader.url(view);
     return new FormPage(
         template,
         CaseHeader.subpage(view, "Close this case"),

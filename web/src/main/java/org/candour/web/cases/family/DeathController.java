@@ -67,7 +67,7 @@ public class DeathController extends AbstractController {
                     reference,
                     command(data),
                     KNOWN.find(data).map(options::reportedAt).orElse(options)),
-            CaseHeader.url(view.caller(), view.reference()),
+            CaseHeader.url(view),
             FlashMessage.DEATH_RECORDED);
   }
 
@@ -87,7 +87,7 @@ public class DeathController extends AbstractController {
             options ->
                 caseService.execute(
                     user(), reference, new FamilyCommand.WithdrawDeath(MEMBER.get(data)), options),
-            CaseHeader.url(view.caller(), view.reference()),
+            CaseHeader.url(view),
             FlashMessage.DEATH_WITHDRAWN);
   }
 
@@ -112,7 +112,7 @@ public class DeathController extends AbstractController {
     View page =
         new View(
             CaseHeader.name(view),
-            CaseHeader.url(view.caller(), view.reference()),
+            CaseHeader.url(view),
             subjects.stream().map(DeathController::option).toList(),
             subjects.stream()
                 .filter(subject -> subject.member().hasDied())

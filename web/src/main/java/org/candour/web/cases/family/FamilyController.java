@@ -66,7 +66,7 @@ public class FamilyController extends AbstractController {
       String template, String title, ReadKind kind, ChronologyFilter filter) {
     CaseView view = openCase(kind);
     if (view.isLimited() || !view.toDeclare().isEmpty()) {
-      return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()));
+      return PageResponses.redirectTo(CaseHeader.url(view));
     }
     return PageResponses.show(
         template,

@@ -76,9 +76,7 @@ public record FamilyPage(
             .toList(),
         chronology.events().isEmpty()
             ? List.of()
-            : List.of(
-                ChronologySection.of(
-                    chronology, family, CaseHeader.url(view.caller(), view.reference()), filter)),
+            : List.of(ChronologySection.of(chronology, family, CaseHeader.url(view), filter)),
         whyEmpty(chronology),
         contactSummary);
   }
@@ -93,7 +91,7 @@ public record FamilyPage(
   }
 
   static String url(CaseView view) {
-    return CaseHeader.url(view.caller(), view.reference()) + "/family";
+    return CaseHeader.url(view) + "/family";
   }
 
   static String addUrl(CaseView view) {

@@ -43,7 +43,7 @@ record FilesPageLayout(
   }
 
   private static FilesPageLayout of(CaseView view) {
-    String base = CaseHeader.url(view.caller(), view.reference());
+    String base = CaseHeader.url(view);
     return new FilesPageLayout(
         CaseHeader.subpage(view, view.title() + ": files"),
         List.of(CaseHeader.of(view, "/documents")),

@@ -24,7 +24,7 @@ public class EntryController extends AbstractController {
   public Response show(@PathParam("place") long sequence) {
     CaseView view = openCase(ReadKind.HISTORY);
     if (!view.toDeclare().isEmpty()) {
-      String here = HistoryItem.url(CaseHeader.url(view.caller(), view.reference()), sequence);
+      String here = HistoryItem.url(CaseHeader.url(view), sequence);
       return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
     }
     return PageResponses.show(

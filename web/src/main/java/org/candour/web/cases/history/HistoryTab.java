@@ -19,6 +19,6 @@ public record HistoryTab(HistoryPage history, NotesPanel notes) {
   }
 
   static String url(CaseView view) {
-    return CaseHeader.url(view.caller(), view.reference()) + "/history";
+    return CaseHeader.url(view) + "/history";
   }
 }

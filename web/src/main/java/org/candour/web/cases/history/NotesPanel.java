@@ -54,7 +54,7 @@ public record NotesPanel(
   }
 
   private static String address(CaseView view) {
-    return CaseHeader.url(view.caller(), view.reference()) + "/notes";
+    return CaseHeader.url(view) + "/notes";
   }
 
   private static List<Line> lines(

@@ -37,7 +37,7 @@ public record SharedNotesPanel(boolean visible, boolean canAdd, List<Line> notes
         note.author() + ", " + note.role(),
         LondonTime.format(note.at()),
         correctable
-            ? CaseHeader.url(view.caller(), view.reference())
+            ? CaseHeader.url(view)
                 + Urls.of("history", Long.toString(note.entry().sequence()), "correct")
             : "");
   }

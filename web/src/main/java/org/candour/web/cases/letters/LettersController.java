@@ -18,6 +18,6 @@ public class LettersController extends AbstractController {
   @GET
   public Response redirect() {
     CaseView view = openCase();
-    return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()) + "/documents");
+    return PageResponses.redirectTo(CaseHeader.url(view) + "/documents");
   }
 }

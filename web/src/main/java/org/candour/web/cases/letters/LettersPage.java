@@ -20,7 +20,7 @@ public record LettersPage(List<OfReview> reviews) {
   public record Letter(String title, String wordHref, String pdfHref) {}
 
   public static LettersPage of(LettersView view) {
-    String base = CaseHeader.url(view.inCase().caller(), view.inCase().reference());
+    String base = CaseHeader.url(view.inCase());
     Map<String, OfReview> reviews = new LinkedHashMap<>();
     for (Addressee addressee : view.to()) {
       reviews

@@ -101,8 +101,7 @@ public class MattersController extends AbstractController {
       return PageResponses.redirectTo(
           Urls.of("p", partnership, "reports") + "?reference=" + Urls.encode(opened.reference()));
     }
-    return PageResponses.redirectTo(
-        CaseHeader.url(opened.caller(), opened.reference()), FlashMessage.MATTER_OPENED);
+    return PageResponses.redirectTo(CaseHeader.url(opened), FlashMessage.MATTER_OPENED);
   }
 
   static FormFlow flow(Caller caller, ReviewType type) {
@@ -156,6 +155,6 @@ public class MattersController extends AbstractController {
   }
 
   private static Link business(Caller caller) {
-    return Link.to("Business", Urls.of("p", caller.user().partnership().value(), "business"));
+    return Link.to("Business", Urls.inPartnership(caller, "business"));
   }
 }

@@ -50,7 +50,7 @@ public record RegisterPage(
       long openActions) {}
 
   static String url(Caller caller, String type) {
-    return Urls.of("p", caller.user().partnership().value(), "business", type);
+    return Urls.inPartnership(caller, "business", type);
   }
 
   static RegisterPage of(MatterRegister register, boolean all, int number, Instant now) {

@@ -141,7 +141,7 @@ public class CaseController extends AbstractController {
   @Path("timeline")
   public Response timeline() {
     CaseView view = openCase(ReadKind.TIMELINE);
-    return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()) + "/steps");
+    return PageResponses.redirectTo(CaseHeader.url(view) + "/steps");
   }
 
   /** Shows the known facts of the case. */
@@ -169,7 +169,7 @@ public class CaseController extends AbstractController {
             DeclarationLinks.url(
                 view.caller(),
                 view.reference(),
-                CaseHeader.url(view.caller(), view.reference()) + Urls.of("task", review, step)));
+                CaseHeader.url(view) + Urls.of("task", review, step)));
   }
 
   private Response showSubpage(String template, String title, Function<CaseView, Record> page) {

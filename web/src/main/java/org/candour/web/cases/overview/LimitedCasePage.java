@@ -296,8 +296,7 @@ public record LimitedCasePage(
   private static List<Link> more(CaseView view, CaseHeader head) {
     List<Link> links = new ArrayList<>(head.navigation().more());
     links.removeIf(Link::active);
-    links.add(
-        Link.to("Refer a case", Urls.of("p", view.caller().user().partnership().value(), "refer")));
+    links.add(Link.to("Refer a case", Urls.inPartnership(view.caller(), "refer")));
     return links;
   }
 

@@ -71,9 +71,7 @@ public record MatterPage(
               AnswerLine.of(factors, score.answers()).stream().map(AnswerLine::answer).toList()));
     }
     return new MatterPage(
-        Link.to(
-            type.register(),
-            Urls.of("p", caller.user().partnership().value(), "business", matter.type().id())),
+        Link.to(type.register(), Urls.inPartnership(caller, "business", matter.type().id())),
         matter.answers().stream()
             .filter(answer -> !type.score().contains(answer.field().id()))
             .filter(answer -> !isChallenge(answer, view))

@@ -297,7 +297,7 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
 
   /** Returns the page that follows: the case, unless a person or a review has still to be added. */
   String next(FormData data) {
-    return CaseHeader.url(target.caller(), target.reference())
+    return CaseHeader.url(target)
         + switch (message(data)) {
           case WARNING_TO_ADD -> FamilyPermissions.canChange(target) ? "/family/add" : "";
           case REVIEW_TO_OPEN -> "/reviews/open";

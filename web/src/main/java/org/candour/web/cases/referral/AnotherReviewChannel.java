@@ -55,7 +55,7 @@ record AnotherReviewChannel(
 
   @Override
   public String startUrl() {
-    return CaseHeader.url(view.caller(), view.reference()) + Urls.of("reviews", "open");
+    return CaseHeader.url(view) + Urls.of("reviews", "open");
   }
 
   @Override

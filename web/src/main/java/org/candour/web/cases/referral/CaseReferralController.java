@@ -52,12 +52,9 @@ public class CaseReferralController extends AbstractController {
                   file ->
                       view.referrals().cameWith(referral, file.sequence())
                           && file.state() != FileView.State.ERASED)
-              .map(
-                  file ->
-                      ReceivedReferralPage.link(
-                          file, CaseHeader.url(view.caller(), view.reference())))
+              .map(file -> ReceivedReferralPage.link(file, CaseHeader.url(view)))
               .toList(),
-          HistoryItem.url(CaseHeader.url(view.caller(), view.reference()), referral.sequence()));
+          HistoryItem.url(CaseHeader.url(view), referral.sequence()));
     }
   }
 

@@ -35,7 +35,7 @@ record MemberReferralChannel(
 
   @Override
   public String startUrl() {
-    return Urls.of("p", caller.user().partnership().value(), "refer");
+    return Urls.inPartnership(caller, "refer");
   }
 
   @Override
@@ -71,7 +71,7 @@ record MemberReferralChannel(
 
   @Override
   public Response receipt(ReferralReceipt receipt, String draftUrl) {
-    String home = Urls.of("p", caller.user().partnership().value(), "work");
+    String home = Urls.inPartnership(caller, "work");
     return caseService
         .view(caller.user(), receipt.reference())
         .map(view -> ReferralForm.confirmation(view, FlashMessage.REFERRED))

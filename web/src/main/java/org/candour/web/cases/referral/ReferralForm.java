@@ -94,7 +94,7 @@ record ReferralForm(
    * review.
    */
   static Response confirmation(CaseView view, FlashMessage message) {
-    String url = CaseHeader.url(view.caller(), view.reference());
+    String url = CaseHeader.url(view);
     return view.assessment().reviews().stream()
         .reduce((earlier, later) -> later)
         .flatMap(view::nationalDeadline)

@@ -12,7 +12,7 @@ final class ReferralUrls {
   }
 
   static String inbox(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "referrals");
+    return Urls.inPartnership(caller, "referrals");
   }
 
   static String referral(Caller caller, String reference) {

@@ -60,7 +60,7 @@ public record AgencyRequestPage(
     return new AgencyRequestPage(
         CaseHeader.name(view),
         ReturnUrls.request(view, target.review().review()),
-        CaseHeader.url(view.caller(), view.reference()),
+        CaseHeader.url(view),
         target.stepId(),
         target.dueDate().map(LondonTime::format).orElse(""),
         target.timeAllowed(),

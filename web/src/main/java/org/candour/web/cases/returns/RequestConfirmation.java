@@ -167,10 +167,7 @@ public record RequestConfirmation(
       ReturnRequestCommand command,
       CaseView view) {
     if (delivery.inviteeNeedsAccess()) {
-      return List.of(
-          Link.to(
-              "Who can see this case",
-              CaseHeader.url(view.caller(), view.reference()) + "/access"));
+      return List.of(Link.to("Who can see this case", CaseHeader.url(view) + "/access"));
     }
     boolean needsContact =
         receipt.emailsSent() ? !delivery.respondents().hasEmailContact() : cannotRespond(delivery);

@@ -56,7 +56,7 @@ public record ReturnCard(
    */
   static ReturnCard of(ReceivedReturn received, String address, int page) {
     CaseView view = received.view();
-    String base = CaseHeader.url(view.caller(), view.reference());
+    String base = CaseHeader.url(view);
     return new ReturnCard(
         received.agencyName(),
         received.provenance(),

@@ -32,7 +32,7 @@ public class ReturnsController extends AbstractController {
     CaseReturns returns = tab.open(user(), reference);
     CaseView view = returns.view();
     return view.isLimited() || !view.toDeclare().isEmpty()
-        ? PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()))
+        ? PageResponses.redirectTo(CaseHeader.url(view))
         : FormFlow.of(form -> tab.page(returns, Optional.empty(), Optional.empty(), 1)).show();
   }
 
@@ -47,7 +47,7 @@ public class ReturnsController extends AbstractController {
     CaseReturns returns = tab.open(user(), reference);
     CaseView view = returns.view();
     if (!view.toDeclare().isEmpty()) {
-      return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()));
+      return PageResponses.redirectTo(CaseHeader.url(view));
     }
     AgencyReturn found = returns.find(review, step, agency).orElseThrow(NotFoundException::new);
     if (!view.reads(review)) {

@@ -363,6 +363,6 @@ public record ReturnsPageBuilder(
   }
 
   private String caseUrl() {
-    return CaseHeader.url(view.caller(), view.reference());
+    return CaseHeader.url(view);
   }
 }

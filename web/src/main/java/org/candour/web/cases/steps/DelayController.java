@@ -168,7 +168,7 @@ public class DelayController extends AbstractController {
   }
 
   private static String overview(CaseView view, String review) {
-    return CaseHeader.url(view.caller(), view.reference())
+    return CaseHeader.url(view)
         + (view.assessment().reviews().size() > 1 ? "?review=" + Urls.encode(review) : "");
   }
 }

@@ -107,7 +107,7 @@ record FactsForm(CaseView view, FormData formData, List<Field> fields) {
                     Question.of(
                         FormAnswers.FACT + f.id(), f, Optional.empty(), true, shown, errors))
             .toList();
-    String back = CaseHeader.url(view.caller(), view.reference());
+    String back = CaseHeader.url(view);
     return new FormPage(
         "cases/steps/facts.vm",
         CaseHeader.subpage(view, "Case details"),

@@ -110,7 +110,7 @@ record NoticesForm(
   }
 
   private String caseUrl() {
-    return CaseHeader.url(view.caller(), view.reference());
+    return CaseHeader.url(view);
   }
 
   private String url(String step, String act) {

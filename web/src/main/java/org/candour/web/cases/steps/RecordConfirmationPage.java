@@ -45,7 +45,7 @@ public record RecordConfirmationPage(
 
   private static RecordConfirmationPage of(CaseView view, JournalEntry entry, Sitting sitting) {
     FormattedEntry formatted = view.formatter().of(entry);
-    String base = CaseHeader.url(view.caller(), view.reference());
+    String base = CaseHeader.url(view);
     return new RecordConfirmationPage(
         CaseHeader.name(view),
         base + Urls.of("history", Long.toString(entry.sequence()), "meeting"),

@@ -172,7 +172,7 @@ final class StepForm {
   }
 
   private String caseUrl() {
-    return CaseHeader.url(view.caller(), view.reference());
+    return CaseHeader.url(view);
   }
 
   private String url() {

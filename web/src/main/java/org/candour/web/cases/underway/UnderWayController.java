@@ -154,6 +154,6 @@ public class UnderWayController extends AbstractController {
   }
 
   private static String url(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "under-way");
+    return Urls.inPartnership(caller, "under-way");
   }
 }

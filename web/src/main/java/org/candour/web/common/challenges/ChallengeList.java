@@ -28,7 +28,7 @@ public record ChallengeList(String action, boolean canRaise, List<ChallengeCard>
       String reference,
       Map<String, String> names) {
     return new ChallengeList(
-        Urls.of("p", caller.user().partnership().value(), "cases", reference, "scrutiny"),
+        Urls.inPartnership(caller, "cases", reference, "scrutiny"),
         caller.scrutineer() && !caller.closed(),
         challenges.stream()
             .map(visible -> new ChallengeCard(visible.challenge(), visible.canAnswer(), names))

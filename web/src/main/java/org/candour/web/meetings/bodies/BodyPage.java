@@ -51,7 +51,7 @@ public record BodyPage(
       boolean canBook,
       Instant now) {
     Caller caller = business.caller();
-    String meetings = Urls.of("p", caller.user().partnership().value(), "meetings");
+    String meetings = Urls.inPartnership(caller, "meetings");
     return new BodyPage(
         canBook ? meetings + "/call?body=" + view.body() : "",
         OccurrenceView.notMissed(view.programme(), now),
@@ -61,9 +61,7 @@ public record BodyPage(
         business.items().stream()
             .map(line -> upcoming(line, meetings + Urls.of(view.body())))
             .toList(),
-        business.mayRaise()
-            ? Urls.of("p", caller.user().partnership().value(), "bodies", view.body(), "raise")
-            : "");
+        business.mayRaise() ? Urls.inPartnership(caller, "bodies", view.body(), "raise") : "");
   }
 
   private static Upcoming upcoming(UpcomingBusiness.Line line, String meetingsUrl) {
@@ -107,6 +105,6 @@ public record BodyPage(
 
   /** Returns the URL of a body. */
   public static String url(Caller caller, String body) {
-    return Urls.of("p", caller.user().partnership().value(), "groups", body);
+    return Urls.inPartnership(caller, "groups", body);
   }
 }

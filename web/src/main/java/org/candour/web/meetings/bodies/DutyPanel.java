@@ -89,13 +89,7 @@ public record DutyPanel(
         work(duty, view, caller),
         scrutinyUrl(duty, caller)
             .or(() -> reportUrl(duty, view, caller))
-            .or(
-                () ->
-                    duty.opens()
-                        .map(
-                            type ->
-                                Urls.of(
-                                    "p", caller.user().partnership().value(), "business", type)))
+            .or(() -> duty.opens().map(type -> Urls.inPartnership(caller, "business", type)))
             .orElse(""));
   }
 
@@ -103,7 +97,7 @@ public record DutyPanel(
    * Returns the report that is now a task, or else the list of reports, if a report meets the duty.
    */
   private static Optional<String> reportUrl(RecurringDuty duty, BodyView view, Caller caller) {
-    String list = Urls.of("p", caller.user().partnership().value(), "reports");
+    String list = Urls.inPartnership(caller, "reports");
     Optional<LocalDate> due =
         view.due(duty.id())
             .filter(day -> !day.isAfter(view.day().plusDays(DueRow.NOTICE.toDays())));
@@ -122,13 +116,7 @@ public record DutyPanel(
         .flatMap(caller.framework()::pathway)
         .map(ScrutinyRules::of)
         .filter(rules -> rules.report().isPresent() || (rules.diary() && caller.scrutinises()))
-        .map(
-            rules ->
-                Urls.of(
-                    "p",
-                    caller.user().partnership().value(),
-                    "scrutiny",
-                    rules.diary() ? "diary" : "audits"));
+        .map(rules -> Urls.inPartnership(caller, "scrutiny", rules.diary() ? "diary" : "audits"));
   }
 
   private static List<Line> lines(
@@ -141,7 +129,7 @@ public record DutyPanel(
 
   /** Returns the URL for recording a duty as done. */
   static String url(Caller caller, String duty) {
-    return Urls.of("p", caller.user().partnership().value(), "duties", duty);
+    return Urls.inPartnership(caller, "duties", duty);
   }
 
   private static Line line(
@@ -181,8 +169,7 @@ public record DutyPanel(
                     Link.to(
                         work.reference(),
                         caller.canSeeAccessLog() || view.mine().contains(duty.id())
-                            ? Urls.of(
-                                "p", caller.user().partnership().value(), "cases", work.reference())
+                            ? Urls.inPartnership(caller, "cases", work.reference())
                             : "")))
         .toList();
   }

@@ -147,8 +147,7 @@ public class StandingDutyController extends AbstractController {
                         Link.to(
                             reference,
                             caller.canSeeAccessLog() || view.mine().contains(id)
-                                ? Urls.of(
-                                    "p", caller.user().partnership().value(), "cases", reference)
+                                ? Urls.inPartnership(caller, "cases", reference)
                                 : ""))
                 .toList(),
             periods.stream().map(period -> new Option(period.id(), period.label())).toList());
@@ -193,7 +192,7 @@ public class StandingDutyController extends AbstractController {
   }
 
   private static String businessUrl(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "business");
+    return Urls.inPartnership(caller, "business");
   }
 
   static Page subpage(Caller caller, String title) {

@@ -112,9 +112,7 @@ public record AttendanceTable(
             && view.canDeclareForOthers()
             && screen.agenda().stream()
                 .anyMatch(entry -> entry.number() > 0 && !entry.status().isEmpty()),
-        view.caller().canManageAccounts()
-            ? Urls.of("p", view.caller().user().partnership().value(), "people")
-            : "");
+        view.caller().canManageAccounts() ? Urls.inPartnership(view.caller(), "people") : "");
   }
 
   private static String role(Roll roll, Candidate candidate) {

@@ -53,11 +53,11 @@ public record MailPage(
   }
 
   static String address(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "mail");
+    return Urls.inPartnership(caller, "mail");
   }
 
   static MailPage of(MailView view, Caller caller, String from) {
-    String base = Urls.of("p", caller.user().partnership().value());
+    String base = Urls.inPartnership(caller);
     return new MailPage(
         address(caller),
         from,

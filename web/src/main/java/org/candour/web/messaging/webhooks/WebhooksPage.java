@@ -48,11 +48,11 @@ public record WebhooksPage(
       String nextAttempt) {}
 
   static String address(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "callbacks");
+    return Urls.inPartnership(caller, "callbacks");
   }
 
   static WebhooksPage of(WebhooksView view, Caller caller, boolean sends, List<String> chosen) {
-    String base = Urls.of("p", caller.user().partnership().value());
+    String base = Urls.inPartnership(caller);
     return new WebhooksPage(
         address(caller),
         sends,

@@ -17,7 +17,7 @@ import org.candour.web.common.Urls;
 public record AccountPage(String roles, String agencies, List<Link> settings, List<Link> more) {
   static AccountPage of(
       Caller caller, boolean hasOtherPartnerships, Optional<String> signInSettings) {
-    String base = Urls.of("p", caller.user().partnership().value());
+    String base = Urls.inPartnership(caller);
     List<Link> settings = new ArrayList<>();
     settings.add(
         Link.to(

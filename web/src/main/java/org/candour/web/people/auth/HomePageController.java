@@ -78,7 +78,7 @@ public class HomePageController extends AbstractController {
   @GET
   @Path("p/{partnership}")
   public Response home() {
-    return PageResponses.redirectTo(Urls.of("p", caller().user().partnership().value(), "work"));
+    return PageResponses.redirectTo(Urls.inPartnership(caller(), "work"));
   }
 
   /** Lists the user's partnerships, with how much waits in each. */

@@ -53,7 +53,7 @@ public class OrganisationsController extends AbstractController {
 
   /** Returns the URL of the directory. */
   public static String url(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "organisations");
+    return Urls.inPartnership(caller, "organisations");
   }
 
   /** Returns the URL of one organisation. */

@@ -98,7 +98,7 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
         assumption(),
         links(url),
         draft.url(),
-        Urls.of("p", draft.caller().user().partnership().value(), "sandbox"));
+        Urls.inPartnership(draft.caller(), "sandbox"));
   }
 
   DiagramFactory diagrams() {

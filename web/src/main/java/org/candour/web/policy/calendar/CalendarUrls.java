@@ -16,7 +16,7 @@ final class CalendarUrls {
   private CalendarUrls() {}
 
   static String all(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "calendar");
+    return Urls.inPartnership(caller, "calendar");
   }
 
   static String close(Caller caller) {
@@ -29,7 +29,7 @@ final class CalendarUrls {
 
   /** Returns the URL for appointing a second approver, or empty if there already is one. */
   static String appointApproverUrl(ClosureView view, Caller caller) {
-    return view.alone() ? Urls.of("p", caller.user().partnership().value(), "people") : "";
+    return view.alone() ? Urls.inPartnership(caller, "people") : "";
   }
 
   static Page page(Caller caller, String title) {

@@ -171,7 +171,7 @@ public record ClosureImpactSection(
   }
 
   private static String href(String reference, Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "cases", reference);
+    return Urls.inPartnership(caller, "cases", reference);
   }
 
   private static String day(Optional<StepDeadline> due, String otherwise) {

@@ -110,7 +110,7 @@ public class CaseMigrationController extends AbstractController {
   }
 
   private static String base(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value());
+    return Urls.inPartnership(caller);
   }
 
   /** Loads a version that has a text, either published or sent for approval. */

@@ -11,7 +11,7 @@ final class PolicyUrls {
   private PolicyUrls() {}
 
   static String policy(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "policy");
+    return Urls.inPartnership(caller, "policy");
   }
 
   static String draft(Caller caller) {
@@ -29,7 +29,7 @@ final class PolicyUrls {
   }
 
   static String sandbox(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "sandbox");
+    return Urls.inPartnership(caller, "sandbox");
   }
 
   static String versions(Caller caller) {
@@ -50,7 +50,7 @@ final class PolicyUrls {
 
   /** Returns the URL of the people page, where appointments are made. */
   static String people(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "people");
+    return Urls.inPartnership(caller, "people");
   }
 
   static Page page(Caller caller, String title, Link... above) {

@@ -75,13 +75,12 @@ public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, Parsed
   }
 
   static String url(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "policy", "draft");
+    return Urls.inPartnership(caller, "policy", "draft");
   }
 
   /** Returns the URL of a version awaiting approval. */
   String proposalUrl(int version) {
-    return Urls.of(
-        "p", caller.user().partnership().value(), "policy", "proposals", Integer.toString(version));
+    return Urls.inPartnership(caller, "policy", "proposals", Integer.toString(version));
   }
 
   /** Returns the URL of the editor's first page. */

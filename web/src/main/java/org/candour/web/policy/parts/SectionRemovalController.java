@@ -157,7 +157,7 @@ public class SectionRemovalController extends AbstractController {
     }
     Set<String> codes =
         OWNERS.get(kind).stream().map(code -> code + id).collect(Collectors.toSet());
-    String cases = Urls.of("p", draft.caller().user().partnership().value(), "cases") + "/";
+    String cases = Urls.inPartnership(draft.caller(), "cases") + "/";
     return listService.owedBy(draft.caller().user(), codes).stream()
         .filter(row -> !row.reference().isEmpty())
         .map(

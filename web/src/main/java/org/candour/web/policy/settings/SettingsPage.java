@@ -9,7 +9,7 @@ import org.candour.web.common.Urls;
 /** View model of the Settings page: the parts of the partnership's set-up that a user can open. */
 public record SettingsPage(List<OptionCard> options) {
   static SettingsPage of(Caller caller) {
-    String base = Urls.of("p", caller.user().partnership().value());
+    String base = Urls.inPartnership(caller);
     List<OptionCard> options = new ArrayList<>();
     options.add(
         new OptionCard(

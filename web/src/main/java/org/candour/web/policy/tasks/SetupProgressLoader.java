@@ -52,7 +52,7 @@ public class SetupProgressLoader {
     Set<String> unit = caller.framework().businessUnitPosts();
     List<AppointmentStatus> appointments = people.roster().held();
     return new SetupProgress(
-        Urls.of("p", caller.user().partnership().value()),
+        Urls.inPartnership(caller),
         read(caller, texts.get(texts.size() - 1)).orElse(caller.framework()),
         texts.stream()
             .flatMap(text -> read(caller, text).stream())

@@ -27,7 +27,7 @@ public record RefusalsPage(List<Row> rows, Pager pager) {
       String when, String name, String wanted, List<Link> where, List<ReasonView> reasons) {}
 
   static RefusalsPage of(ListRows.Page<RefusedCommandView> page, Caller caller) {
-    String base = Urls.of("p", caller.user().partnership().value());
+    String base = Urls.inPartnership(caller);
     return new RefusalsPage(
         page.rows().stream().map(view -> row(view, base)).toList(),
         Pager.of(page, base + "/refusals?page="));

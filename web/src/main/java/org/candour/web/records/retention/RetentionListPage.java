@@ -80,7 +80,7 @@ public record RetentionListPage(
   }
 
   static String url(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "retention");
+    return Urls.inPartnership(caller, "retention");
   }
 
   static RetentionListPage of(RetentionView.Listed all, long pastReviews, Caller caller) {
@@ -93,6 +93,6 @@ public record RetentionListPage(
         StoredDataForm.url(caller, new ErasureScope.Partnership()),
         pastReviews,
         HistoryListPage.url(caller),
-        Urls.of("p", caller.user().partnership().value(), "referrals"));
+        Urls.inPartnership(caller, "referrals"));
   }
 }

@@ -52,12 +52,7 @@ public record RetentionPage(
         view.impact().map(ImpactSummary::of).orElse(ImpactSummary.NONE),
         StoredDataForm.url(caller, scope(view.row().of())),
         view.against().stream().anyMatch(refusal -> refusal.field().equals(Optional.of("releases")))
-            ? Urls.of(
-                "p",
-                caller.user().partnership().value(),
-                "cases",
-                view.row().of().subject(),
-                "publication")
+            ? Urls.inPartnership(caller, "cases", view.row().of().subject(), "publication")
             : "",
         hidden,
         ReasonView.of(view.against()));

@@ -108,8 +108,7 @@ record RetentionPageHandler(
     if (!(recordId instanceof RetainedRecordId.Case record)) {
       return List.of();
     }
-    String history =
-        Urls.of("p", caller.user().partnership().value(), "cases", record.reference(), "history");
+    String history = Urls.inPartnership(caller, "cases", record.reference(), "history");
     return erasure.list(caller.user(), new ErasureScope.Case(record.reference())).stream()
         .flatMap(data -> data.items().stream())
         .filter(item -> item.hidden() && item.sequence().isPresent())

@@ -73,9 +73,7 @@ public record ActionLine(
                         progress.status().label()));
     return new ActionLine(
         ("Imported action " + item.number()).strip(),
-        Urls.of("p", action.caller().user().partnership().value(), "history", action.review().id())
-            + "#item-"
-            + item.id(),
+        Urls.inPartnership(action.caller(), "history", action.review().id()) + "#item-" + item.id(),
         action.reference(),
         false,
         "",
@@ -95,8 +93,7 @@ public record ActionLine(
 
   private static ActionLine live(ActionView view, LocalDate today) {
     ActionStatus action = view.action();
-    String base =
-        Urls.of("p", view.caller().user().partnership().value(), "cases", view.reference());
+    String base = Urls.inPartnership(view.caller(), "cases", view.reference());
     return new ActionLine(
         "Action " + view.number(),
         base + Urls.of("actions", view.number()),

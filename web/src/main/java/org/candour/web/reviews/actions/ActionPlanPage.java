@@ -106,7 +106,7 @@ public record ActionPlanPage(
   }
 
   static String url(CaseView view) {
-    return CaseHeader.url(view.caller(), view.reference()) + "/actions";
+    return CaseHeader.url(view) + "/actions";
   }
 
   private static Badge status(ActionPlan plan, ActionPlan.Recommendation recommendation) {

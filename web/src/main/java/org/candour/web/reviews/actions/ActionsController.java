@@ -122,7 +122,7 @@ public class ActionsController extends AbstractController {
     Caller caller = caller();
     return PageResponses.redirectTo(
         boardOverviewService.overdueActions(user()).isPresent()
-            ? Urls.of("p", caller.user().partnership().value(), "overview")
+            ? Urls.inPartnership(caller, "overview")
             : ActionsPage.base(caller));
   }
 }

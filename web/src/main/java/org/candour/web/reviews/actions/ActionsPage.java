@@ -70,7 +70,7 @@ public record ActionsPage(
                             && live.action().state().isOpen()
                             && live.action().isOverdue(today)),
         totals,
-        Urls.of("p", caller.user().partnership().value(), "history"),
+        Urls.inPartnership(caller, "history"),
         HistoryService.canImport(caller));
   }
 
@@ -81,7 +81,7 @@ public record ActionsPage(
   }
 
   static String base(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "actions");
+    return Urls.inPartnership(caller, "actions");
   }
 
   static Link link(Caller caller) {

@@ -41,7 +41,7 @@ enum ReviewerAction {
 
   /** Returns the URL of its form. */
   String url(CaseView view, String review, String entry) {
-    return CaseHeader.url(view.caller(), view.reference())
+    return CaseHeader.url(view)
         + "/reviewer?form="
         + code()
         + "&review="

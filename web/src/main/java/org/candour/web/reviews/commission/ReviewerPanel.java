@@ -92,7 +92,7 @@ public record ReviewerPanel(List<Section> reviews) {
 
   /** Returns where the forms lead back to: a reviewer's Overview, or anyone else's Report tab. */
   static String url(CommissionView view) {
-    String overview = CaseHeader.url(view.caseView().caller(), view.caseView().reference());
+    String overview = CaseHeader.url(view.caseView());
     return view.reviews().stream().anyMatch(CommissionView.OfReview::ownReview)
         ? overview
         : overview + "/report";
@@ -100,7 +100,7 @@ public record ReviewerPanel(List<Section> reviews) {
 
   static String withdrawUrl(CaseView view, long sequence) {
     return CommissionView.canChange(view)
-        ? CaseHeader.url(view.caller(), view.reference())
+        ? CaseHeader.url(view)
             + Urls.of("history", Long.toString(sequence), "correct")
             + "?field="
             + CorrectionEvent.Corrected.WITHDRAWN
@@ -111,7 +111,7 @@ public record ReviewerPanel(List<Section> reviews) {
     boolean canChange = CommissionView.canChange(view);
     boolean canAppoint = review.canAppoint(view);
     String id = review.id();
-    String base = CaseHeader.url(view.caller(), view.reference());
+    String base = CaseHeader.url(view);
     return new Section(
         review.review().type().name(),
         review.role(),
@@ -163,9 +163,7 @@ public record ReviewerPanel(List<Section> reviews) {
         tag.text(),
         tag.colour(),
         details,
-        canChange && invited
-            ? Urls.of("p", view.caller().user().partnership().value(), "people")
-            : "",
+        canChange && invited ? Urls.inPartnership(view.caller(), "people") : "",
         canChange && engagement.isCurrent()
             ? ReviewerAction.END.url(view, review, engagement.appointed().appointment())
             : "");

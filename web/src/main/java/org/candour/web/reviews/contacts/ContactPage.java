@@ -88,8 +88,7 @@ public record ContactPage(
             .toList(),
         view.needsRelationship(person),
         view.canManage()
-            ? CaseHeader.url(view.caseView().caller(), view.caseView().reference())
-                + Urls.of("family", "members", person.id())
+            ? CaseHeader.url(view.caseView()) + Urls.of("family", "members", person.id())
             : "",
         view.log(person).stream().map(known -> line(view, known)).toList());
   }

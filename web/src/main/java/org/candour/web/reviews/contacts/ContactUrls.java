@@ -11,7 +11,7 @@ final class ContactUrls {
   private ContactUrls() {}
 
   static String ofCase(ContactsView view) {
-    return CaseHeader.url(view.caseView().caller(), view.caseView().reference());
+    return CaseHeader.url(view.caseView());
   }
 
   static String list(ContactsView view) {

@@ -134,7 +134,7 @@ public record DocumentPage(
 
   private static List<Link> task(CaseView view, ReviewStatus review, Step step) {
     String url =
-        CaseHeader.stepsUrl(CaseHeader.url(view.caller(), view.reference()), review.review())
+        CaseHeader.stepsUrl(CaseHeader.url(view), review.review())
             + Urls.of(step.id(), step.owner() instanceof Owner.ByAgency ? "return" : "do");
     return review.offers().stream()
         .filter(

@@ -20,11 +20,11 @@ public final class DocumentUrls {
   }
 
   static String download(CaseView view, DocumentVersion version) {
-    return CaseHeader.url(view.caller(), view.reference()) + Urls.of("files", version.file().id());
+    return CaseHeader.url(view) + Urls.of("files", version.file().id());
   }
 
   public static String templates(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "document-templates");
+    return Urls.inPartnership(caller, "document-templates");
   }
 
   /** Returns the template of the framework version that a review uses; empty if it has none. */

@@ -32,7 +32,7 @@ public class DocumentsController extends AbstractController {
             .orElseThrow(NotFoundException::new);
     CaseView view = files.inCase().orElseThrow();
     if (!view.toDeclare().isEmpty()) {
-      String here = CaseHeader.url(view.caller(), view.reference()) + "/documents";
+      String here = CaseHeader.url(view) + "/documents";
       return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
     }
     return PageResponses.show(

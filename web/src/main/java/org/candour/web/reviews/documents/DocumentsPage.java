@@ -34,7 +34,7 @@ public record DocumentsPage(
 
   static DocumentsPage of(FilesView files) {
     CaseView view = files.inCase().orElseThrow();
-    String base = CaseHeader.url(view.caller(), view.reference());
+    String base = CaseHeader.url(view);
     return new DocumentsPage(
         CaseHeader.of(view, "/documents"),
         packs(view, base),

@@ -99,7 +99,7 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
                                 .isPresent()
                             ? "The report drafted from the records. Send it from there, or attach your own version below"
                             : "The report, with any changes to the records since its figures were frozen",
-                        Urls.of("p", view.caller().user().partnership().value(), "reports")
+                        Urls.inPartnership(view.caller(), "reports")
                             + "?reference="
                             + Urls.encode(view.reference()))));
     for (ReviewDocument document : ReviewDocument.of(review.type())) {

@@ -51,7 +51,7 @@ public record UploadForm(
       Collection<String> agencies,
       String page,
       List<FieldError> errors) {
-    String base = CaseHeader.url(view.caller(), view.reference());
+    String base = CaseHeader.url(view);
     String id = FormAnswers.ANSWER + document.id();
     ReviewDocuments documents = ReviewDocuments.of(review, view.history());
     List<Optional<String>> owners =

@@ -15,38 +15,31 @@ final class PublicationUrls {
   private PublicationUrls() {}
 
   static String page(CaseView view) {
-    return CaseHeader.url(view.caller(), view.reference()) + "/publication";
+    return CaseHeader.url(view) + "/publication";
   }
 
   /** Returns the publication page with the form of this release open. */
   static String page(CaseView view, ReleaseView release) {
     ReviewStepKey key = release.status().key();
-    return ReviewUrls.publication(
-        CaseHeader.url(view.caller(), view.reference()), key.review(), key.step());
+    return ReviewUrls.publication(CaseHeader.url(view), key.review(), key.step());
   }
 
   static String release(CaseView view, ReleaseView release) {
     ReviewStepKey key = release.status().key();
-    return CaseHeader.url(view.caller(), view.reference())
-        + Urls.of("reviews", key.review(), "publication", key.step());
+    return CaseHeader.url(view) + Urls.of("reviews", key.review(), "publication", key.step());
   }
 
   static String attach(CaseView view, ReleaseView release) {
     ReviewStepKey key = release.status().key();
-    return CaseHeader.url(view.caller(), view.reference())
-        + "/files?to="
-        + key.review()
-        + "/"
-        + key.step()
-        + "#attach";
+    return CaseHeader.url(view) + "/files?to=" + key.review() + "/" + key.step() + "#attach";
   }
 
   static String file(CaseView view, FileView file) {
-    return CaseHeader.url(view.caller(), view.reference()) + Urls.of("files", file.id());
+    return CaseHeader.url(view) + Urls.of("files", file.id());
   }
 
   static String settings(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "publications");
+    return Urls.inPartnership(caller, "publications");
   }
 
   static String site(PartnershipId partnership) {

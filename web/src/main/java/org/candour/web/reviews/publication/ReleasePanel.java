@@ -108,9 +108,7 @@ public record ReleasePanel(
         PublicationUrls.page(caseView, release),
         release.canReportAsPast()
             ? MeetingTaskLinks.manualUrl(
-                CaseHeader.url(caseView.caller(), caseView.reference()),
-                status.key().review(),
-                status.key().step())
+                CaseHeader.url(caseView), status.key().review(), status.key().step())
             : "",
         progress(caseView, release),
         release.isRuledOut() && status.editions().isEmpty() ? ruledOut(release) : List.of(),
@@ -296,9 +294,7 @@ public record ReleasePanel(
     return new ChecklistLine(
         item.name(),
         item.detail(),
-        !done && item.step().isPresent()
-            ? CaseHeader.url(view.caller(), view.reference()) + "/steps"
-            : "",
+        !done && item.step().isPresent() ? CaseHeader.url(view) + "/steps" : "",
         tag.text(),
         tag.colour(),
         ReasonView.of(item.rule()));
@@ -310,7 +306,7 @@ public record ReleasePanel(
     if (release.status().live().filter(ReleaseStatus.Edition::isPublic).isEmpty()) {
       return new Published(
           article.withoutLinks(),
-          Urls.of("p", caller.user().partnership().value(), "learning", "shared", row.id()),
+          Urls.inPartnership(caller, "learning", "shared", row.id()),
           "",
           release.canManage(),
           false,

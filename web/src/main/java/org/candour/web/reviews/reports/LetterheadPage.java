@@ -15,7 +15,7 @@ public record LetterheadPage(
 
   /** Returns the URL of the page. */
   public static String url(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "letterhead");
+    return Urls.inPartnership(caller, "letterhead");
   }
 
   static LetterheadPage of(Caller caller, LetterheadRow saved) {

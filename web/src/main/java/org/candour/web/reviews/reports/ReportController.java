@@ -99,9 +99,7 @@ public class ReportController extends AbstractController {
     }
     return PageResponses.redirectTo(
         DeclarationLinks.url(
-            view.caller(),
-            view.reference(),
-            ReportSummary.url(CaseHeader.url(view.caller(), view.reference()), review)));
+            view.caller(), view.reference(), ReportSummary.url(CaseHeader.url(view), review)));
   }
 
   /**
@@ -290,8 +288,7 @@ public class ReportController extends AbstractController {
   }
 
   private String url(ReportView report) {
-    return ReportSummary.url(
-        CaseHeader.url(report.caseView().caller(), report.caseView().reference()), review);
+    return ReportSummary.url(CaseHeader.url(report.caseView()), review);
   }
 
   private Optional<ReportView> find() {

@@ -110,7 +110,7 @@ public record ReportEditorPage(
   static SectionEditor editor(ReportView report, String id) {
     CaseView view = report.caseView();
     ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
-    String caseUrl = CaseHeader.url(view.caller(), view.reference());
+    String caseUrl = CaseHeader.url(view);
     String url = ReportSummary.url(caseUrl, report.review().review());
     Map<String, String> destinations = new HashMap<>();
     boolean lists = report.template().listsRecommendations(section.template());

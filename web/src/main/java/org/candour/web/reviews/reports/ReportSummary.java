@@ -80,7 +80,7 @@ public record ReportSummary(
   }
 
   private static ReportSummary of(CaseView view, ReviewStatus review, ReportTemplate template) {
-    String caseUrl = CaseHeader.url(view.caller(), view.reference());
+    String caseUrl = CaseHeader.url(view);
     String href = url(caseUrl, review.review());
     String letter =
         caseUrl + Urls.of("reviews", review.review(), "letters", LetterKind.NATIONAL.code());
@@ -170,9 +170,7 @@ public record ReportSummary(
             step ->
                 String.join(
                     "/", review.review(), step.step().id(), "", ReviewDocument.OUTSIDE_REPORT))
-        .map(
-            target ->
-                CaseHeader.url(view.caller(), view.reference()) + "/files?to=" + target + "#attach")
+        .map(target -> CaseHeader.url(view) + "/files?to=" + target + "#attach")
         .orElse("");
   }
 }

@@ -32,7 +32,7 @@ public record SendingForm(ReportSending sending) {
 
   static View view(ReportSending sending, FormView form) {
     ReportView report = sending.report();
-    String caseUrl = CaseHeader.url(report.caseView().caller(), report.caseView().reference());
+    String caseUrl = CaseHeader.url(report.caseView());
     return new View(
         report.template().address().orElse(""),
         ReportSending.needsOnlyAnswers(sending.step())

@@ -35,7 +35,7 @@ public class ReportTabController extends AbstractController {
         documentService.view(user(), reference).orElseThrow(NotFoundException::new);
     CaseView view = documents.caseView();
     if (!view.toDeclare().isEmpty()) {
-      String here = CaseHeader.url(view.caller(), view.reference()) + "/report";
+      String here = CaseHeader.url(view) + "/report";
       return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
     }
     return PageResponses.show(

@@ -49,7 +49,7 @@ public record ReportTabPage(
             .map(
                 matter ->
                     hasAuditReport
-                        ? CaseHeader.url(view.caller(), view.reference()) + "/audit/report"
+                        ? CaseHeader.url(view) + "/audit/report"
                         : CaseHeader.periodReportUrl(view.caller(), matter))
             .orElse(""),
         view.assessment().reviews().stream()

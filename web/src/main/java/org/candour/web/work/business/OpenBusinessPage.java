@@ -42,7 +42,7 @@ public record OpenBusinessPage(
   }
 
   static String base(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value());
+    return Urls.inPartnership(caller);
   }
 
   static Page subpage(Caller caller, String title) {

@@ -17,6 +17,6 @@ public class ApprovalsController extends AbstractController {
 
   @GET
   public Response show() {
-    return PageResponses.redirectTo(Urls.of("p", caller().user().partnership().value(), "work"));
+    return PageResponses.redirectTo(Urls.inPartnership(caller(), "work"));
   }
 }

@@ -63,7 +63,7 @@ public record HomePage(
 
   static HomePage of(HomeToday view, List<TaskCounts> elsewhere) {
     Caller caller = view.caller();
-    String base = Urls.of("p", caller.user().partnership().value());
+    String base = Urls.inPartnership(caller);
     LocalDate today = LondonTime.dayOf(view.now());
     return new HomePage(
         caller.role(),

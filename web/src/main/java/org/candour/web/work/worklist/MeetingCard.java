@@ -53,8 +53,7 @@ public record MeetingCard(
   }
 
   static String url(ListRows.MeetingRow meeting, Caller caller) {
-    return Urls.of(
-        "p", caller.user().partnership().value(), "meetings", meeting.body(), meeting.meeting());
+    return Urls.inPartnership(caller, "meetings", meeting.body(), meeting.meeting());
   }
 
   /** Formats the start as "Tuesday 26 January at 10am". */

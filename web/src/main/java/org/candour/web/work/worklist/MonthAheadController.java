@@ -29,10 +29,7 @@ public class MonthAheadController extends AbstractController {
     return PageResponses.show(
         "meetings/month-ahead.vm",
         Page.of(month.caller(), MenuSection.MEETINGS, "The month ahead")
-            .withBreadcrumbs(
-                Link.to(
-                    "Meetings",
-                    Urls.of("p", month.caller().user().partnership().value(), "meetings"))),
+            .withBreadcrumbs(Link.to("Meetings", Urls.inPartnership(month.caller(), "meetings"))),
         MonthCalendar.of(month));
   }
 }

@@ -67,7 +67,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Row
         reviews.total() > reviews.rows().size() && !reviews.rows().isEmpty()
             ? "Showing the " + reviews.rows().size() + " most urgent."
             : "",
-        Urls.of("p", view.caller().user().partnership().value(), "cases"),
+        Urls.inPartnership(view.caller(), "cases"),
         reviews.rows().stream().map(review -> row(review, view)).toList());
   }
 

@@ -32,7 +32,7 @@ public record TaskLine(String name, String href, String about, DueLabel due) {
   }
 
   static String href(ListedTask task, Caller caller) {
-    return Urls.of("p", caller.user().partnership().value()) + task.path();
+    return Urls.inPartnership(caller) + task.path();
   }
 
   /** A name is enough to tell a case by. Initials need its reference. */

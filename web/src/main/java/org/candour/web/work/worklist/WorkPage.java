@@ -111,7 +111,7 @@ public record WorkPage(
     }
 
     private String base() {
-      return Urls.of("p", caller.user().partnership().value());
+      return Urls.inPartnership(caller);
     }
   }
 
