@@ -101,7 +101,7 @@ record AgendaForm(
             MeetingControls.STARTS.onlyIf(this::isNewMeeting),
             MeetingControls.PLACE.onlyIf(this::isNewMeeting),
             MeetingControls.LINK.onlyIf(this::isNewMeeting))
-        .refusals(reasons -> reasons.stream().map(AgendaForm::toFieldError).toList());
+        .eachRefusal(AgendaForm::toFieldError);
   }
 
   private static FieldError toFieldError(Reason reason) {

@@ -119,7 +119,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
         .check(data -> checkDeclarations())
         .controls(MADE.onlyIf(data -> madeBy().isPresent()))
         .preview(data -> preview())
-        .refusals(reasons -> reasons.stream().map(this::atControl).toList());
+        .eachRefusal(this::atControl);
   }
 
   private FormPage rolePage(FormView form) {

@@ -113,11 +113,7 @@ public class AuditReportController extends AbstractController {
 
   private Response dispatch(FormFlow flow, AuditReport report, FormData data) {
     List<SectionEditor.Entry> outline = AuditReportPage.outline(report);
-    return flow.refusals(
-            reasons ->
-                reasons.stream()
-                    .map(reason -> SectionEditor.errorAt(reason, outline, List.of()))
-                    .toList())
+    return flow.eachRefusal(reason -> SectionEditor.errorAt(reason, outline, List.of()))
         .submit(
             data,
             options ->

@@ -46,9 +46,7 @@ record AccessForm(String action, FormData formData) {
     return flow.controls(REASON)
         .check(data -> checkPerson())
         .controls(lastDay())
-        .refusals(
-            reasons ->
-                reasons.stream().map(reason -> FieldError.of(reason, controlFor(reason))).toList());
+        .eachRefusal(reason -> FieldError.of(reason, controlFor(reason)));
   }
 
   private List<FieldError> checkPerson() {

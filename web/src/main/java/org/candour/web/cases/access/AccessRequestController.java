@@ -16,7 +16,6 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -63,9 +62,7 @@ public class AccessRequestController extends AbstractController {
   static FormFlow flow(Caller caller) {
     return FormFlow.of(form -> page(caller))
         .controls(CASE_REFERENCE, REASON)
-        .refusals(
-            reasons ->
-                reasons.stream().map(reason -> FieldError.of(reason, REASON.name())).toList());
+        .refusalsAt(REASON.name());
   }
 
   private static FormPage page(Caller caller) {

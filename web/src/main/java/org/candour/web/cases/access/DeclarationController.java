@@ -24,7 +24,6 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -103,9 +102,7 @@ public class DeclarationController extends AbstractController {
         Control.checkboxes(FIELD)
             .required(INCOMPLETE)
             .check(ticked -> ticked.containsAll(required(view)), INCOMPLETE);
-    return FormFlow.of(form -> page(view))
-        .controls(statements)
-        .refusals(reasons -> reasons.stream().map(reason -> FieldError.of(reason, FIELD)).toList());
+    return FormFlow.of(form -> page(view)).controls(statements).refusalsAt(FIELD);
   }
 
   private FormPage page(CaseView view) {

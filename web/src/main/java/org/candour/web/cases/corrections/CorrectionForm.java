@@ -122,7 +122,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
     return FormFlow.of(form -> page(inputTemplate(), form.errors()))
         .controls(selection(), WHY.onlyIf(data -> hasSelection()))
         .check(data -> valueErrors())
-        .refusals(reasons -> reasons.stream().map(this::atControl).toList())
+        .eachRefusal(this::atControl)
         .requiredVersion(view.tag())
         .preview(data -> page("cases/corrections/check.vm", List.of()));
   }

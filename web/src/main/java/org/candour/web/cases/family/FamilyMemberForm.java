@@ -130,7 +130,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
     Page layout = CaseHeader.subpage(view, title());
     return FormFlow.of(form -> new FormPage("family/member.vm", layout, page(form.errors())))
         .check(data -> errors())
-        .refusals(reasons -> reasons.stream().map(this::toError).toList());
+        .eachRefusal(this::toError);
   }
 
   private FieldError toError(Reason reason) {

@@ -120,7 +120,7 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
                     CaseHeader.subpage(view, "Subject of the review"),
                     page(form.errors())))
         .check(data -> errors())
-        .refusals(reasons -> reasons.stream().map(this::toError).toList());
+        .eachRefusal(this::toError);
   }
 
   private FieldError toError(Reason reason) {

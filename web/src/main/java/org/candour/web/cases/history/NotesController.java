@@ -100,8 +100,7 @@ public class NotesController extends AbstractController {
   private Response share(CaseView view, List<PrivateNote> notes, FormData data) {
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(data.text(SHARED_TEXT));
     return flow(view, notes, Optional.empty())
-        .refusals(
-            reasons -> reasons.stream().map(reason -> FieldError.of(reason, SHARED_TEXT)).toList())
+        .refusalsAt(SHARED_TEXT)
         .submit(
             data,
             options -> sharedNoteService.add(user(), reference, command, options),

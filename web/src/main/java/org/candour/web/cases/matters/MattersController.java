@@ -108,7 +108,7 @@ public class MattersController extends AbstractController {
     return FormFlow.of(form -> page(caller, type, form))
         .check(data -> FormAnswers.of(type.referral().askedQuestions(), data).errors())
         .acceptingPastEvent()
-        .refusals(reasons -> reasons.stream().map(reason -> atQuestion(type, reason)).toList());
+        .eachRefusal(reason -> atQuestion(type, reason));
   }
 
   private static FormPage page(Caller caller, ReviewType type, FormView form) {

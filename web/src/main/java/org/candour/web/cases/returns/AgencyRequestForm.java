@@ -116,7 +116,7 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
         .check(data -> checkDueDateIsOpen())
         .check(data -> checkAnswers())
         .controls(MESSAGE, REASON)
-        .refusals(reasons -> reasons.stream().map(this::toError).toList());
+        .eachRefusal(this::toError);
   }
 
   private List<FieldError> checkRecipients() {

@@ -143,10 +143,6 @@ public class ReturnUploadController extends AbstractUploadController {
                     "returns/upload.vm",
                     CaseHeader.subpage(view.inCase(), "Upload a return"),
                     UploadPage.of(view, UnsavedAnswer.in(view, form.data()))))
-        .refusals(
-            reasons ->
-                reasons.stream()
-                    .map(reason -> FieldError.of(reason, view.sent().isEmpty() ? FILE : ""))
-                    .toList());
+        .refusalsAt(view.sent().isEmpty() ? FILE : "");
   }
 }

@@ -44,7 +44,7 @@ record FactsForm(CaseView view, FormData formData, List<Field> fields) {
     return FormFlow.of(form -> page(form.errors()))
         .check(data -> errors())
         .acceptingPastEvent()
-        .refusals(reasons -> reasons.stream().map(this::atControl).toList());
+        .eachRefusal(this::atControl);
   }
 
   boolean hasConcurrentEdits() {

@@ -21,7 +21,6 @@ import org.candour.web.cases.NextTask;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -80,11 +79,7 @@ public class RecordConfirmationController extends AbstractController {
   }
 
   private FormFlow flow(CaseView view) {
-    return FormFlow.of(form -> page(view))
-        .controls(ANSWER, TEXT)
-        .refusals(
-            reasons ->
-                reasons.stream().map(reason -> FieldError.of(reason, ANSWER.name())).toList());
+    return FormFlow.of(form -> page(view)).controls(ANSWER, TEXT).refusalsAt(ANSWER.name());
   }
 
   private FormPage page(CaseView view) {

@@ -121,7 +121,7 @@ final class StepForm {
     }
     return flow.check(data -> plan().map(plan -> plan.errors(completesStep())).orElse(List.of()))
         .acceptingPastEvent()
-        .refusals(reasons -> reasons.stream().map(this::atControl).toList())
+        .eachRefusal(this::atControl)
         .version(view.tag());
   }
 

@@ -113,7 +113,7 @@ public class UnderWayController extends AbstractController {
                   UnderWayPage.of(form, preview, url(caller), forecast));
             })
         .check(data -> form.errors(preview.refusals()))
-        .refusals(reasons -> reasons.stream().map(form::atControl).toList());
+        .eachRefusal(form::atControl);
   }
 
   private ForecastCard forecast(Caller caller, UnderWayForm form, UnderWayCase preview) {

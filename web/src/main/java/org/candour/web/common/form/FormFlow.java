@@ -97,6 +97,16 @@ public final class FormFlow {
     return this;
   }
 
+  /** Places each refusal without regard to the others. */
+  public FormFlow eachRefusal(Function<Reason, FieldError> error) {
+    return refusals(reasons -> reasons.stream().map(error).toList());
+  }
+
+  /** Shows every refusal at one control. */
+  public FormFlow refusalsAt(String control) {
+    return eachRefusal(reason -> FieldError.of(reason, control));
+  }
+
   /** Reads and checks the date on which it happened, which can make it a report of a past event. */
   public FormFlow acceptingPastEvent() {
     acceptsPastEvent = true;

@@ -103,22 +103,18 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
       return next.apply(report, withSaved(report, data));
     }
     return form(report)
-        .refusals(
-            reasons ->
-                reasons.stream()
-                    .map(
-                        reason ->
-                            FieldError.of(
-                                reason,
-                                reason
-                                    .field()
-                                    .filter(
-                                        field ->
-                                            field.startsWith(ANSWER)
-                                                || field.startsWith(RecommendationFields.ITEM)
-                                                || field.equals(RecommendationFields.NEW))
-                                    .orElseGet(editor::firstBox)))
-                    .toList())
+        .eachRefusal(
+            reason ->
+                FieldError.of(
+                    reason,
+                    reason
+                        .field()
+                        .filter(
+                            field ->
+                                field.startsWith(ANSWER)
+                                    || field.startsWith(RecommendationFields.ITEM)
+                                    || field.equals(RecommendationFields.NEW))
+                        .orElseGet(editor::firstBox)))
         .submit(
             converted,
             // The revision makes a repeated save harmless, and the key is for the next command.

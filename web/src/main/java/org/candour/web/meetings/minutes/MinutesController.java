@@ -23,7 +23,6 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -131,8 +130,7 @@ public class MinutesController extends AbstractController {
     MinutesPart part = part(view, id);
     return FormFlow.of(form -> partPage(view, part, form))
         .version(part.versionTag())
-        .refusals(
-            reasons -> reasons.stream().map(reason -> FieldError.of(reason, TEXT.name())).toList());
+        .refusalsAt(TEXT.name());
   }
 
   private static FormPage partPage(MinutesView view, MinutesPart part, FormView form) {

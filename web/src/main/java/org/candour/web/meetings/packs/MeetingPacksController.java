@@ -103,7 +103,7 @@ public class MeetingPacksController extends AbstractPacksController {
     return listFlow(openList())
         .check(data -> FormAnswers.allowingDepartures(dispatch.openQuestions(), data).errors())
         .controls(CommandOptionFields.OVERRIDE_REASON)
-        .refusals(reasons -> reasons.stream().map(reason -> fieldError(reason, dispatch)).toList());
+        .eachRefusal(reason -> fieldError(reason, dispatch));
   }
 
   private static FieldError fieldError(Reason reason, PackDispatch dispatch) {

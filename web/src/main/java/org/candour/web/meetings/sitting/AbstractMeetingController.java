@@ -29,7 +29,6 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -174,11 +173,7 @@ public abstract class AbstractMeetingController extends AbstractController {
 
   /** The same for a command whose every refusal concerns one control. */
   protected FormFlow flow(MeetingScreen screen, Control<?> control) {
-    return flow(screen)
-        .controls(control)
-        .refusals(
-            reasons ->
-                reasons.stream().map(reason -> FieldError.of(reason, control.name())).toList());
+    return flow(screen).controls(control).refusalsAt(control.name());
   }
 
   private FormFlow flow(MeetingScreen screen, String notice) {

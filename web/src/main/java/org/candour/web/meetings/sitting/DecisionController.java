@@ -118,9 +118,7 @@ public class DecisionController extends AbstractMeetingController {
     DecisionForm form = decisionForm(screen).orElseThrow(NotFoundException::new);
     FormData data = form.withSuggestions(sent);
     FormFlow flow =
-        flow(screen)
-            .requiredVersion(screen.view().tag())
-            .refusals(reasons -> reasons.stream().map(form::toFieldError).toList());
+        flow(screen).requiredVersion(screen.view().tag()).eachRefusal(form::toFieldError);
     String url = data.is(BUTTON, NEXT_CASE) ? MeetingPage.address(screen.view()) : screen.url();
     if (data.is(BUTTON, "disagree")) {
       return flow.check(form::checkDisagreement)

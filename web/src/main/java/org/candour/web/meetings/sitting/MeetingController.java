@@ -18,7 +18,6 @@ import org.candour.engine.meetings.MeetingDetails;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormBaseline;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -155,9 +154,7 @@ public class MeetingController extends AbstractMeetingController {
   }
 
   private FormFlow flowWithRefusalsAt(MeetingScreen screen, String control) {
-    return flow(screen)
-        .refusals(
-            reasons -> reasons.stream().map(reason -> FieldError.of(reason, control)).toList());
+    return flow(screen).refusalsAt(control);
   }
 
   /** For a form that has no idempotency key, version tag or override reason. */

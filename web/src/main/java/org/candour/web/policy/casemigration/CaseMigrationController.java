@@ -30,7 +30,6 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -126,11 +125,7 @@ public class CaseMigrationController extends AbstractController {
   }
 
   private FormFlow flow(Caller caller, int pageNumber) {
-    return FormFlow.of(form -> page(caller, pageNumber))
-        .controls(CASES)
-        .refusals(
-            reasons ->
-                reasons.stream().map(reason -> FieldError.of(reason, CASES.name())).toList());
+    return FormFlow.of(form -> page(caller, pageNumber)).controls(CASES).refusalsAt(CASES.name());
   }
 
   private FormPage page(Caller caller, int pageNumber) {

@@ -31,7 +31,6 @@ import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -244,9 +243,7 @@ public class DraftTextController extends AbstractController {
 
   private FormFlow flow(
       Caller caller, DraftTextSelector selector, int revision, String text, Conflict conflict) {
-    return FormFlow.of(form -> page(caller, selector, revision, text, conflict))
-        .refusals(
-            reasons -> reasons.stream().map(reason -> FieldError.of(reason, "text")).toList());
+    return FormFlow.of(form -> page(caller, selector, revision, text, conflict)).refusalsAt("text");
   }
 
   private FormPage page(

@@ -175,7 +175,7 @@ public class ActionController extends AbstractController {
   private FormFlow flow(ActionView view, @Nullable String done) {
     return FormFlow.of(form -> page(view, done))
         .editing(withOwnerAndDueDate(FormData.empty(), view))
-        .refusals(reasons -> reasons.stream().map(ActionController::atControl).toList());
+        .eachRefusal(ActionController::atControl);
   }
 
   private static FieldError atControl(Reason reason) {

@@ -99,8 +99,7 @@ final class AddActionsForm {
           slot.owner(),
           slot.due().required("Enter the due date"));
     }
-    return flow.refusals(
-        reasons -> reasons.stream().map(reason -> atControl(reason, data)).toList());
+    return flow.eachRefusal(reason -> atControl(reason, data));
   }
 
   static ActionCommand.AgreeActions command(FormData data) {

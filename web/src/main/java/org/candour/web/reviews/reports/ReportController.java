@@ -155,14 +155,8 @@ public class ReportController extends AbstractController {
 
   private Response execute(FormFlow flow, ReportView report, FormData data, ReportCommand command) {
     List<SectionEditor.Entry> outline = ReportEditorPage.outline(report);
-    return flow.refusals(
-            reasons ->
-                reasons.stream()
-                    .map(
-                        reason ->
-                            SectionEditor.errorAt(
-                                reason, outline, List.of(REASON, CHAIR, "challenge")))
-                    .toList())
+    return flow.eachRefusal(
+            reason -> SectionEditor.errorAt(reason, outline, List.of(REASON, CHAIR, "challenge")))
         .submit(
             data,
             options -> reportService.execute(user(), reference, command, options),
@@ -174,8 +168,7 @@ public class ReportController extends AbstractController {
     ReportCommand command =
         new ReportCommand.CheckReportText(
             review, sections, numberOrZero(data.text("record-version")));
-    return flow.refusals(
-            reasons -> reasons.stream().map(reason -> FieldError.of(reason, "")).toList())
+    return flow.refusalsAt("")
         .submit(data, options -> reportService.execute(user(), reference, command, options), next);
   }
 
