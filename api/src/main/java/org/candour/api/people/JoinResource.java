@@ -53,9 +53,8 @@ public class JoinResource extends AbstractResource {
       return Response.accepted(new Joined(partnership, true)).build();
     }
     boolean joined = invited.status() == Standing.OPEN || invited.status() == Standing.IN;
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         joined ? new Outcome.Done<>(partnership) : new Outcome.Refused<>(invited.reasons()),
-        Response.Status.OK,
         id -> new Joined(id, false));
   }
 

@@ -93,10 +93,8 @@ public record PolicyVersionResponse(
       TenantUser user,
       PolicyVersionCommand command,
       CommandOptions options) {
-    return OutcomeResponses.withoutETag(
-        versions.execute(user, command, options),
-        Response.Status.OK,
-        view -> of(view, versions, user));
+    return OutcomeResponses.okWithoutETag(
+        versions.execute(user, command, options), view -> of(view, versions, user));
   }
 
   /** Finds a version among those visible to the caller, or responds 404. */

@@ -71,9 +71,7 @@ public class AuditResource extends AbstractResource {
     AuditCommand command = AuditCommandParser.read(json);
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
-        auditService.execute(user, reference, command, options),
-        Response.Status.OK,
-        AuditResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        auditService.execute(user, reference, command, options), AuditResponse::of);
   }
 }

@@ -46,9 +46,7 @@ public class CaseLearningResource extends AbstractResource {
     LearningCommand command = LearningCommandParser.read(json, !email.hasServer());
     CommandOptions options = commandOptions().parse(json).withoutGaps();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        learningService.execute(user, reference, command, options),
-        Response.Status.OK,
-        CaseLearningResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        learningService.execute(user, reference, command, options), CaseLearningResponse::of);
   }
 }

@@ -89,10 +89,8 @@ public class LearningResource extends AbstractResource {
     SharingCommand command = SharingCommandParser.read(json, id);
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        sharingService.execute(user, command, options),
-        Response.Status.OK,
-        SharedLearningResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        sharingService.execute(user, command, options), SharedLearningResponse::of);
   }
 
   @GET

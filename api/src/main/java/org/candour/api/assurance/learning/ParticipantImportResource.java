@@ -54,6 +54,6 @@ public class ParticipantImportResource extends AbstractResource {
                             Reason.input(
                                 "review",
                                 "This is not a course that you can add participants to."))));
-    return OutcomeResponses.withoutETag(outcome, Response.Status.OK, ImportResponse::of);
+    return OutcomeResponses.okWithoutETag(outcome, ImportResponse::of);
   }
 }

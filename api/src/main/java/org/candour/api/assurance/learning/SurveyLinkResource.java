@@ -63,11 +63,10 @@ public class SurveyLinkResource {
             ? surveyService.open(partnership, secret)
             : surveyService.reply(partnership, secret, answers);
     List<Reason> refusals = answers.isEmpty() ? survey.errors() : replyRefusals(survey);
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         refusals.isEmpty()
             ? new Outcome.Done<>(survey)
             : new Outcome.Refused<SurveyService.SurveyForm>(refusals),
-        Response.Status.OK,
         form ->
             new SurveyFormResponse(
                 form.status(),

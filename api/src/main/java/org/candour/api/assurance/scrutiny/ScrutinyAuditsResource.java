@@ -74,10 +74,8 @@ public class ScrutinyAuditsResource extends AbstractResource {
     ScrutinyAuditCommand command = ScrutinyAuditCommandParser.read(json, audit().type());
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
-        audits().execute(user(), reference, command, options),
-        Response.Status.OK,
-        ScrutinyAuditResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        audits().execute(user(), reference, command, options), ScrutinyAuditResponse::of);
   }
 
   @GET

@@ -33,9 +33,7 @@ public class ScrutinyDiaryResource extends AbstractResource {
     ScrutinyAuditCommand command = ScrutinyAuditCommandParser.readDiary(json);
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        scrutinyAuditService.diary(user, command, options),
-        Response.Status.OK,
-        WorkspaceResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        scrutinyAuditService.diary(user, command, options), WorkspaceResponse::of);
   }
 }

@@ -52,9 +52,8 @@ public class CaseAccessResource extends AbstractResource {
     AccessCommand command = AccessCommandParser.read(json);
     CommandOptions options = commandOptions().parse(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         accessService.execute(user, reference, command, options),
-        Response.Status.OK,
         accessResult -> new AccessRecorded(accessResult.reference(), accessResult.open()));
   }
 

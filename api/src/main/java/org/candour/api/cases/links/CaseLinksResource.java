@@ -51,9 +51,7 @@ public class CaseLinksResource extends AbstractResource {
             : new CaseLinkCommand.UnlinkCase(other);
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        caseLinkService.execute(user, reference, command, options),
-        Response.Status.OK,
-        CaseLinksResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        caseLinkService.execute(user, reference, command, options), CaseLinksResponse::of);
   }
 }

@@ -45,9 +45,7 @@ public class SharedNotesResource extends AbstractResource {
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(json.narrative("text"));
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
-        sharedNoteService.add(user, reference, command, options),
-        Response.Status.OK,
-        SharedNotesResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        sharedNoteService.add(user, reference, command, options), SharedNotesResponse::of);
   }
 }

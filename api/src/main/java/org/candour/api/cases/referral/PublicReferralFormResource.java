@@ -65,9 +65,8 @@ public class PublicReferralFormResource {
             "files",
             file -> new IncomingFile(file.text("name"), new ByteArrayInputStream(content(file))));
     json.validate();
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         referrals.send(partnership, referral, ReferralFileStore.Uploads.of(files)),
-        Response.Status.OK,
         receipt -> new ReceiptResponse(receipt.reference(), receipt.received(), receipt.repeat()));
   }
 

@@ -112,19 +112,16 @@ public class ReferralInboxResource extends AbstractResource {
   private Response decline(
       TenantUser user, PublicReferralCommand.DeclineReferrals command, JsonRequest json) {
     json.validate();
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         inbox.decline(user, command, forClient(CommandOptions.now())),
-        Response.Status.OK,
         PublicReferralResponse.Listed::of);
   }
 
   private Response turn(TenantUser user, JsonRequest json) {
     boolean on = json.oneOf("turn", Map.of("on", true, "off", false), false);
     json.validate();
-    return OutcomeResponses.withoutETag(
-        inbox.turn(user, on, forClient(CommandOptions.now())),
-        Response.Status.OK,
-        PublicReferralResponse.Listed::of);
+    return OutcomeResponses.okWithoutETag(
+        inbox.turn(user, on, forClient(CommandOptions.now())), PublicReferralResponse.Listed::of);
   }
 
   @GET
@@ -152,10 +149,8 @@ public class ReferralInboxResource extends AbstractResource {
             Optional.empty(),
             commandOptions().idempotencyKeyOnly().key());
     json.validate();
-    return OutcomeResponses.withoutETag(
-        inbox.execute(user, command, forClient(options)),
-        Response.Status.OK,
-        PublicReferralResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        inbox.execute(user, command, forClient(options)), PublicReferralResponse::of);
   }
 
   private CommandOptions forClient(CommandOptions options) {

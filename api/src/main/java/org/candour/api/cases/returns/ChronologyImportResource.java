@@ -46,9 +46,7 @@ public class ChronologyImportResource extends AbstractResource {
             .view(user, new ReturnLocator(reference, review, step, agency))
             .flatMap(view -> returnService.chronologyImporter(user, view))
             .orElseThrow(ProblemException::notFound);
-    return OutcomeResponses.withoutETag(
-        ImportRequest.read(json, commandOptions().strictness()).run(importer),
-        Response.Status.OK,
-        ImportResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        ImportRequest.read(json, commandOptions().strictness()).run(importer), ImportResponse::of);
   }
 }

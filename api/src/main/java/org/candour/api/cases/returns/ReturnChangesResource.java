@@ -70,9 +70,8 @@ public class ReturnChangesResource extends AbstractResource {
     ReturnChangeCommand command = command(json);
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         returnChangeService.execute(user, reference, command, options),
-        Response.Status.OK,
         named ->
             ReturnChangeResponse.of(
                 openCase(), new ReturnLocator(reference, review, step, agency), named));

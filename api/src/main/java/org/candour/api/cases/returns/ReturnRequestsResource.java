@@ -69,9 +69,8 @@ public class ReturnRequestsResource extends AbstractResource {
             : request(json, view, mailServer);
     CommandOptions options = commandOptions().sharingWithOverride(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         returnRequestService.execute(user, reference, command, options),
-        Response.Status.OK,
         RequestReceiptResponse::of);
   }
 

@@ -71,10 +71,8 @@ public class ReturnUploadResource extends AbstractResource {
     if (name == null || name.isBlank()) {
       throw InvalidRequestException.of("name", "Send the file name, such as “?name=Return.docx”.");
     }
-    return OutcomeResponses.withoutETag(
-        uploads.upload(view, new IncomingFile(name, content)),
-        Response.Status.OK,
-        ReturnUploadResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        uploads.upload(view, new IncomingFile(name, content)), ReturnUploadResponse::of);
   }
 
   @POST
@@ -98,9 +96,8 @@ public class ReturnUploadResource extends AbstractResource {
             json.optionalPerson("manager"));
     CommandOptions options = commandOptions().sharingWithOverride(json).atLeastStrict();
     json.validate();
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         uploads.save(view, command, options),
-        Response.Status.OK,
         at -> ReturnChangeResponse.of(openCase(), at, Optional.empty()));
   }
 

@@ -70,6 +70,11 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
     throw outcome instanceof Outcome.KeyReused<T> ? keyReused() : ProblemException.notFound();
   }
 
+  /** Returns 200 on success, with no ETag. */
+  public static <T> Response okWithoutETag(Outcome<T> outcome, Function<T, Object> body) {
+    return withoutETag(outcome, Response.Status.OK, body);
+  }
+
   /** Returns 201 on success, with a {@code Location} and no ETag, for an immutable resource. */
   public static <T> Response createdWithoutETag(
       Outcome<T> outcome, UriInfo uriInfo, Function<T, String> name, Function<T, Object> body) {

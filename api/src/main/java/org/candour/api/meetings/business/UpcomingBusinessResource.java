@@ -52,10 +52,8 @@ public class UpcomingBusinessResource extends AbstractResource {
     BusinessCommand.AddItem command = BusinessCommandParser.addItem(json);
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
-        businessService.raise(user, body, command, options),
-        Response.Status.OK,
-        UpcomingResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        businessService.raise(user, body, command, options), UpcomingResponse::of);
   }
 
   private UpcomingBusiness open() {

@@ -59,8 +59,8 @@ public class MeetingPacksResource extends AbstractPacksResource {
                 .parseAll(json, "answers"));
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        packs.send(user(), target(), command, options), Response.Status.OK, this::response);
+    return OutcomeResponses.okWithoutETag(
+        packs.send(user(), target(), command, options), this::response);
   }
 
   private PackDispatch requireDispatch() {

@@ -52,7 +52,7 @@ public class MailResource extends AbstractResource {
   private Response execute(MailCommand command, JsonRequest json) {
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        mailService.execute(user(), command, options), Response.Status.OK, MailResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        mailService.execute(user(), command, options), MailResponse::of);
   }
 }

@@ -81,10 +81,8 @@ public class OperatorResource extends AbstractResource {
   public Response close(@PathParam("opened") String opened, JsonRequest json) {
     boolean closed = json.flag("closed");
     json.validate();
-    return OutcomeResponses.withoutETag(
-        adminService().close(id(opened), closed),
-        Response.Status.OK,
-        changed -> new Closing(closed));
+    return OutcomeResponses.okWithoutETag(
+        adminService().close(id(opened), closed), changed -> new Closing(closed));
   }
 
   private TenantAdminService adminService() {

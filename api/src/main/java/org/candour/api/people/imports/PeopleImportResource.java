@@ -36,9 +36,7 @@ public class PeopleImportResource extends AbstractResource {
   public Response run(JsonRequest json) {
     TableImport importer =
         peopleService.importer(user(), !email.hasServer()).orElseThrow(ProblemException::notFound);
-    return OutcomeResponses.withoutETag(
-        ImportRequest.read(json, commandOptions().strictness()).run(importer),
-        Response.Status.OK,
-        ImportResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        ImportRequest.read(json, commandOptions().strictness()).run(importer), ImportResponse::of);
   }
 }

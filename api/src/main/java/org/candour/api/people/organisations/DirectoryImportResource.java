@@ -39,9 +39,7 @@ public class DirectoryImportResource extends AbstractResource {
     boolean handOver = !email.hasServer();
     TableImport importer =
         organisationService.importer(user, handOver).orElseThrow(ProblemException::notFound);
-    return OutcomeResponses.withoutETag(
-        ImportRequest.read(json, commandOptions().strictness()).run(importer),
-        Response.Status.OK,
-        ImportResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        ImportRequest.read(json, commandOptions().strictness()).run(importer), ImportResponse::of);
   }
 }

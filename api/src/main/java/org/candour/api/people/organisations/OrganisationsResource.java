@@ -75,8 +75,8 @@ public class OrganisationsResource extends AbstractResource {
     OrganisationCommand command = read(json);
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        organisationService.execute(user, command, options), Response.Status.OK, this::toResponse);
+    return OutcomeResponses.okWithoutETag(
+        organisationService.execute(user, command, options), this::toResponse);
   }
 
   private OrganisationCommand read(JsonRequest json) {

@@ -58,10 +58,8 @@ public class ClosuresResource extends AbstractResource {
   public Response preview(JsonRequest json) {
     CalendarCommand.CloseDays command = readCloseCommand(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
-        closureService.forecastImpact(user(), command),
-        Response.Status.OK,
-        ClosureImpactResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        closureService.forecastImpact(user(), command), ClosureImpactResponse::of);
   }
 
   /**
@@ -112,7 +110,7 @@ public class ClosuresResource extends AbstractResource {
   private Response execute(CalendarCommand command, JsonRequest json) {
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        closureService.execute(user(), command, options), Response.Status.OK, ClosuresResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        closureService.execute(user(), command, options), ClosuresResponse::of);
   }
 }

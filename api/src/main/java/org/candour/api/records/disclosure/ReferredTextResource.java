@@ -48,7 +48,7 @@ public class ReferredTextResource extends AbstractResource {
         new DisclosureCommand.ConfirmMatches(json.text("item"), json.narrative("reason"));
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        referredTextService.confirm(user(), command, options), Response.Status.OK, Confirmed::new);
+    return OutcomeResponses.okWithoutETag(
+        referredTextService.confirm(user(), command, options), Confirmed::new);
   }
 }

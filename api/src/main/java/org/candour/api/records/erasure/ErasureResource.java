@@ -109,9 +109,8 @@ public class ErasureResource extends AbstractResource {
     json.oneOf("confirm", Map.of("cannot be undone", true), true);
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         erasureService.erase(user, scope, command, options),
-        Response.Status.OK,
         remaining -> StoredDataResponse.of(remaining, Optional.empty()));
   }
 }

@@ -47,8 +47,8 @@ public class PrivacyNoticeResource extends AbstractResource {
             json.flag("published"));
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        notices.save(user, command, options), Response.Status.OK, PrivacyNoticeResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        notices.save(user, command, options), PrivacyNoticeResponse::of);
   }
 
   private static String text(JsonRequest json, String field) {

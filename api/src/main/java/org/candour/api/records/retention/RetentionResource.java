@@ -121,9 +121,7 @@ public class RetentionResource extends AbstractResource {
     RetentionCommand command = RetentionCommandParser.read(json);
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        retentionService.execute(user, recordId, command, options),
-        Response.Status.OK,
-        RetentionResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        retentionService.execute(user, recordId, command, options), RetentionResponse::of);
   }
 }

@@ -42,9 +42,8 @@ public class HistoryImportResource extends AbstractResource {
             .flatMap(known -> historyService.importer(user, known))
             .orElseThrow(ProblemException::notFound);
     Optional<String> matchReason = json.optionalNarrative("matchReason");
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         ImportRequest.read(json, commandOptions().strictness()).run(importer, matchReason),
-        Response.Status.OK,
         ImportResponse::of);
   }
 }

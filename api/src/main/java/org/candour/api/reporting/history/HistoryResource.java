@@ -107,14 +107,11 @@ public class HistoryResource extends AbstractResource {
                         action.optionalDay("due"))));
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
-        historyService.track(user, command, options),
-        Response.Status.OK,
-        PastReviewResponse.TrackedResponse::new);
+    return OutcomeResponses.okWithoutETag(
+        historyService.track(user, command, options), PastReviewResponse.TrackedResponse::new);
   }
 
   private static Response removed(Outcome<Integer> outcome) {
-    return OutcomeResponses.withoutETag(
-        outcome, Response.Status.OK, PastReviewResponse.RemovalResponse::new);
+    return OutcomeResponses.okWithoutETag(outcome, PastReviewResponse.RemovalResponse::new);
   }
 }

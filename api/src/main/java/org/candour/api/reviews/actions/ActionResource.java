@@ -55,10 +55,8 @@ public class ActionResource extends AbstractResource {
             action, json.oneOf("progress", PROGRESS, Progress.UNDER_WAY), json.narrative("text"));
     CommandOptions options = commandOptions().parse(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
-        actionService.report(user, reference, command, options),
-        Response.Status.OK,
-        ActionResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        actionService.report(user, reference, command, options), ActionResponse::of);
   }
 
   private ActionView requireAction(TenantUser user) {

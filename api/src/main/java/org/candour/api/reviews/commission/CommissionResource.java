@@ -56,9 +56,8 @@ public class CommissionResource extends AbstractResource {
         CommissionCommandParser.read(json, new JsonAnswerParser(questions), handOver);
     CommandOptions options = commandOptions().parse(json).withoutGaps();
     json.validate();
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         commissionService.execute(view.caseView().caller().user(), reference, command, options),
-        Response.Status.OK,
         CommissionResponse::of);
   }
 

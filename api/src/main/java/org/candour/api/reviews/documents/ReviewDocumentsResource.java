@@ -51,9 +51,8 @@ public class ReviewDocumentsResource extends AbstractResource {
     CommentCommand command = CommentCommandParser.read(json, review, document);
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
-    return OutcomeResponses.withoutETag(
+    return OutcomeResponses.okWithoutETag(
         documentService.execute(user, reference, command, options),
-        Response.Status.OK,
         view -> ReviewDocumentsResponse.of(view, review, documentService));
   }
 }

@@ -38,7 +38,6 @@ public class PublicPageResource extends AbstractResource {
     TenantUser user = caller().user();
     boolean on = json.oneOf("turn", Map.of("on", true, "off", false), false);
     json.validate();
-    return OutcomeResponses.withoutETag(
-        publicPage.turn(user, on), Response.Status.OK, PublicPageResponse::of);
+    return OutcomeResponses.okWithoutETag(publicPage.turn(user, on), PublicPageResponse::of);
   }
 }

@@ -48,9 +48,7 @@ public class PublicationResource extends AbstractResource {
     PublicationCommand command = PublicationCommandParser.read(json, caller.framework());
     CommandOptions options = commandOptions().parse(json).withoutGaps();
     json.validate();
-    return OutcomeResponses.withoutETag(
-        publications.execute(caller.user(), reference, command, options),
-        Response.Status.OK,
-        PublicationResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        publications.execute(caller.user(), reference, command, options), PublicationResponse::of);
   }
 }

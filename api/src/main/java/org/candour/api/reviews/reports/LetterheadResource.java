@@ -54,8 +54,8 @@ public class LetterheadResource extends AbstractResource {
             json.optionalLongText("logo", MAX_BODY_BYTES).flatMap(logo -> decode(logo, json)),
             json.flag("removeLogo"));
     json.validate();
-    return OutcomeResponses.withoutETag(
-        letterheadService.save(user, update), Response.Status.OK, LetterheadResponse::of);
+    return OutcomeResponses.okWithoutETag(
+        letterheadService.save(user, update), LetterheadResponse::of);
   }
 
   private static Optional<ByteString> decode(String logo, JsonRequest json) {
