@@ -45,27 +45,23 @@ public class AuditReportController extends AbstractController {
 
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
   @GET
-  public Response report(
-      @QueryParam("preview") @Nullable String preview, @QueryParam("done") @Nullable String done) {
+  public Response report(@QueryParam("preview") @Nullable String preview) {
     AuditReport report = open();
     return preview != null || !report.canEdit()
-        ? FormFlow.of(form -> page("audit/report.vm", report, AuditReportTemplate.SUMMARY, done))
-            .show()
+        ? FormFlow.of(form -> page("audit/report.vm", report, AuditReportTemplate.SUMMARY)).show()
         : editor(
                 SectionEditor.firstLeft(
-                    AuditReportPage.editor(report, AuditReportTemplate.SUMMARY).outline()),
-                done)
+                    AuditReportPage.editor(report, AuditReportTemplate.SUMMARY).outline()))
             .show(report, FormData.empty());
   }
 
   @GET
   @Path("sections/{section}")
-  public Response section(
-      @PathParam("section") String id, @QueryParam("done") @Nullable String done) {
+  public Response section(@PathParam("section") String id) {
     AuditReport report = open();
     require(report.section(id).isPresent());
     return report.canEdit()
-        ? editor(id, done).show(report, FormData.empty())
+        ? editor(id).show(report, FormData.empty())
         : PageResponses.redirectTo(AuditUrls.of(report.view()).report());
   }
 
@@ -79,7 +75,7 @@ public class AuditReportController extends AbstractController {
     if (SectionFlow.hasAnswer(data)) {
       return answerChallenge(report, id, data);
     }
-    return editor(id, null).submit(report, data, saver(report, id));
+    return editor(id).submit(report, data, saver(report, id));
   }
 
   /** Sends the report, after saving the section that is open. */
@@ -93,7 +89,7 @@ public class AuditReportController extends AbstractController {
     if (SectionFlow.hasAnswer(data)) {
       return answerChallenge(report, id, data);
     }
-    SectionFlow<AuditReport> editor = editor(id, null);
+    SectionFlow<AuditReport> editor = editor(id);
     return editor.submit(
         report,
         data,
@@ -102,7 +98,7 @@ public class AuditReportController extends AbstractController {
   }
 
   private Response answerChallenge(AuditReport report, String id, FormData data) {
-    return editor(id, null)
+    return editor(id)
         .answer(
             report,
             data,
@@ -137,18 +133,16 @@ public class AuditReportController extends AbstractController {
             options);
   }
 
-  private SectionFlow<AuditReport> editor(String id, @Nullable String done) {
+  private SectionFlow<AuditReport> editor(String id) {
     return new SectionFlow<>(
         report -> AuditReportPage.editor(report, id),
-        report -> page("audit/editor.vm", report, id, done));
+        report -> page("audit/editor.vm", report, id));
   }
 
-  private static FormPage page(
-      String template, AuditReport report, String id, @Nullable String done) {
+  private static FormPage page(String template, AuditReport report, String id) {
     return new FormPage(
         template,
-        CaseHeader.subpage(report.view().caseView(), report.template().name())
-            .withBanner(FlashMessage.textFor(done)),
+        CaseHeader.subpage(report.view().caseView(), report.template().name()),
         AuditReportPage.of(report, id));
   }
 

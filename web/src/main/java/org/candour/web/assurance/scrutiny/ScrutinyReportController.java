@@ -38,13 +38,12 @@ public class ScrutinyReportController extends AbstractController {
 
   /** Opens the editor for the author of a draft, and otherwise shows the whole report. */
   @GET
-  public Response report(
-      @QueryParam("preview") @Nullable String preview, @QueryParam("done") @Nullable String done) {
+  public Response report(@QueryParam("preview") @Nullable String preview) {
     ScrutinyReport report = open();
     return preview == null && report.audit().canEdit()
-        ? editor(SectionEditor.firstLeft(ScrutinyEditorPage.outline(report)), done)
+        ? editor(SectionEditor.firstLeft(ScrutinyEditorPage.outline(report)))
             .show(report, FormData.empty())
-        : whole(report, done).show();
+        : whole(report).show();
   }
 
   /** Submits the draft from its preview. */
@@ -55,15 +54,15 @@ public class ScrutinyReportController extends AbstractController {
     if (!data.is("do", "submit")) {
       throw new BadRequestException();
     }
-    return submit(whole(report, null), report, data);
+    return submit(whole(report), report, data);
   }
 
   @GET
   @Path("sections/{section}")
-  public Response edit(@PathParam("section") String id, @QueryParam("done") @Nullable String done) {
+  public Response edit(@PathParam("section") String id) {
     ScrutinyReport report = open();
     return report.audit().canEdit()
-        ? editor(id, done).show(report, FormData.empty())
+        ? editor(id).show(report, FormData.empty())
         : PageResponses.redirectTo(ScrutinyReportPage.of(report).url());
   }
 
@@ -73,7 +72,7 @@ public class ScrutinyReportController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response save(@PathParam("section") String id, FormData data) {
     ScrutinyReport report = open();
-    SectionFlow<ScrutinyReport> editor = editor(id, null);
+    SectionFlow<ScrutinyReport> editor = editor(id);
     long latest = editor.editors().apply(report).section().revision();
     SectionFlow.Saver<ScrutinyReport> saver =
         (input, options) ->
@@ -104,23 +103,19 @@ public class ScrutinyReportController extends AbstractController {
     return audits.report(user(), reference).orElseThrow(NotFoundException::new);
   }
 
-  private static FormFlow whole(ScrutinyReport report, @Nullable String done) {
+  private static FormFlow whole(ScrutinyReport report) {
     return FormFlow.of(
-        form ->
-            new FormPage(
-                "scrutiny/report.vm", layout(report, done), ScrutinyReportPage.of(report)));
+        form -> new FormPage("scrutiny/report.vm", layout(report), ScrutinyReportPage.of(report)));
   }
 
-  private static SectionFlow<ScrutinyReport> editor(String id, @Nullable String done) {
+  private static SectionFlow<ScrutinyReport> editor(String id) {
     return new SectionFlow<>(
         report -> ScrutinyEditorPage.of(report, id).editor(),
         report ->
-            new FormPage(
-                "scrutiny/editor.vm", layout(report, done), ScrutinyEditorPage.of(report, id)));
+            new FormPage("scrutiny/editor.vm", layout(report), ScrutinyEditorPage.of(report, id)));
   }
 
-  private static Page layout(ScrutinyReport report, @Nullable String done) {
-    return ScrutinyAuditController.below(report.audit(), "Audit report")
-        .withBanner(FlashMessage.textFor(done));
+  private static Page layout(ScrutinyReport report) {
+    return ScrutinyAuditController.below(report.audit(), "Audit report");
   }
 }

@@ -23,12 +23,10 @@ import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** Refers an existing case for another review. Facts that are already known are not asked again. */
 @Path("p/{partnership}/cases/{reference}/reviews/open")
@@ -41,7 +39,7 @@ public class AnotherReviewController extends AbstractController {
   @Inject PageClock clock;
 
   @GET
-  public Response types(@QueryParam("done") @Nullable String done) {
+  public Response types() {
     AnotherReviewChannel channel = channel();
     CaseView view = channel.view();
     Caller caller = view.caller();
@@ -56,9 +54,7 @@ public class AnotherReviewController extends AbstractController {
                     .map(r -> r.type().id())
                     .collect(Collectors.toSet())));
     return PageResponses.show(
-        "cases/referral/types.vm",
-        CaseHeader.subpage(view, "Open another review").withBanner(FlashMessage.textFor(done)),
-        page);
+        "cases/referral/types.vm", CaseHeader.subpage(view, "Open another review"), page);
   }
 
   @GET

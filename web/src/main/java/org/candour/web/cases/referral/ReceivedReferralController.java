@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +35,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shows one public referral. The business unit decides on it here, and later holds or erases one
@@ -97,14 +95,14 @@ public class ReceivedReferralController extends AbstractController {
   String referral = "";
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
+  public Response show() {
     PublicReferralView view = open();
     String agency =
         view.sent()
             .map(sent -> sent.referral().agency())
             .filter(id -> !id.isEmpty())
             .orElse(ReferrerForm.UNLISTED.id());
-    return FormFlow.of(form -> page(view, done)).show(FormData.empty().with(AGENCY.name(), agency));
+    return FormFlow.of(form -> page(view)).show(FormData.empty().with(AGENCY.name(), agency));
   }
 
   @POST
@@ -113,12 +111,12 @@ public class ReceivedReferralController extends AbstractController {
     if (data.is("do", "add") && data.is("next", "people")) {
       PublicReferralView view = open();
       return AddReferralController.start(
-          FormFlow.of(form -> page(view, null)).controls(CASE),
+          FormFlow.of(form -> page(view)).controls(CASE),
           data,
           referral,
           () -> caseService.view(user(), CASE.get(data)));
     }
-    return FormFlow.of(form -> page(open(), null))
+    return FormFlow.of(form -> page(open()))
         .controls(
             ACTION,
             AGENCY,
@@ -191,12 +189,11 @@ public class ReceivedReferralController extends AbstractController {
     return inbox.view(user(), referral).orElseThrow(NotFoundException::new);
   }
 
-  private FormPage page(PublicReferralView view, @Nullable String done) {
+  private FormPage page(PublicReferralView view) {
     Caller caller = view.caller();
     Page layout =
         Page.of(caller, MenuSection.CASES, "Referral " + referral)
-            .withBreadcrumbs(Link.to(ReferralInboxPage.TITLE, ReferralUrls.inbox(caller)))
-            .withBanner(FlashMessage.textFor(done));
+            .withBreadcrumbs(Link.to(ReferralInboxPage.TITLE, ReferralUrls.inbox(caller)));
     return new FormPage(
         "cases/referral/received.vm",
         layout,

@@ -26,7 +26,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the referrals sent through the public form, declines several at once, and turns the form on
@@ -50,21 +49,20 @@ public class ReferralInboxController extends AbstractController {
   public Response list(
       @QueryParam("show") @DefaultValue("") String show,
       @QueryParam("page") @DefaultValue("") String page,
-      @QueryParam("select") @DefaultValue("") String select,
-      @QueryParam("done") @Nullable String done) {
+      @QueryParam("select") @DefaultValue("") String select) {
     ReferralInbox listed =
         load(ReferralInbox.Filter.of(show).orElse(ReferralInbox.Filter.WAITING), page);
     List<String> selected =
         select.equals("all")
             ? listed.items().rows().stream().map(item -> item.row().reference()).toList()
             : List.of();
-    return flow(listed, done).show(FormData.empty().with(SELECTED.name(), selected));
+    return flow(listed).show(FormData.empty().with(SELECTED.name(), selected));
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response submit(@QueryParam("page") @DefaultValue("") String page, FormData data) {
-    FormFlow flow = flow(load(ReferralInbox.Filter.WAITING, page), null);
+    FormFlow flow = flow(load(ReferralInbox.Filter.WAITING, page));
     return data.is("do", "decline") ? decline(flow, data) : turn(flow, data);
   }
 
@@ -99,10 +97,8 @@ public class ReferralInboxController extends AbstractController {
     return inbox.list(user(), filter, number).orElseThrow(NotFoundException::new);
   }
 
-  private FormFlow flow(ReferralInbox listed, @Nullable String done) {
-    Page layout =
-        Page.of(listed.caller(), MenuSection.SETTINGS, ReferralInboxPage.TITLE)
-            .withBanner(FlashMessage.textFor(done));
+  private FormFlow flow(ReferralInbox listed) {
+    Page layout = Page.of(listed.caller(), MenuSection.SETTINGS, ReferralInboxPage.TITLE);
     return FormFlow.of(
         form ->
             new FormPage(

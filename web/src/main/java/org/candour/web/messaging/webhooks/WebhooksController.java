@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +25,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.eclipse.microprofile.config.Config;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Manages the webhooks ({@code /callbacks}) that notify API clients when a case changes. Responds
@@ -43,8 +41,8 @@ public class WebhooksController extends AbstractController {
   @Inject Config config;
 
   @GET
-  public Response list(@QueryParam("done") @Nullable String done) {
-    return flow(caller(), open(), FlashMessage.textFor(done)).show();
+  public Response list() {
+    return flow(caller(), open(), "").show();
   }
 
   @POST

@@ -8,7 +8,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
@@ -41,7 +40,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.jspecify.annotations.Nullable;
 
 /** The page of one action, where its owner reports progress and the business unit manages it. */
 @Path("p/{partnership}/cases/{reference}/actions/{number: \\d{1,9}}")
@@ -66,9 +64,9 @@ public class ActionController extends AbstractController {
   String number = "";
 
   @GET
-  public Response show(@QueryParam("done") @Nullable String done) {
+  public Response show() {
     ActionView view = open();
-    return flow(view, done).show();
+    return flow(view).show();
   }
 
   /** Reports on, accepts, reopens or changes the action, according to the {@code do} field. */
@@ -82,7 +80,7 @@ public class ActionController extends AbstractController {
     ActionView view = open();
     ActionStatus action = view.action();
     FormData data = sent.is("do", "change") ? sent : withOwnerAndDueDate(sent, view);
-    FormFlow flow = flow(view, null).reloading(() -> flow(open(), null));
+    FormFlow flow = flow(view).reloading(() -> flow(open()));
     String url = ActionPage.url(view.caller(), view.reference(), action);
     return switch (data.text("do")) {
       case "report" ->
@@ -172,8 +170,8 @@ public class ActionController extends AbstractController {
         .with(BY.name(), view.action().by());
   }
 
-  private FormFlow flow(ActionView view, @Nullable String done) {
-    return FormFlow.of(form -> page(view, done))
+  private FormFlow flow(ActionView view) {
+    return FormFlow.of(form -> page(view))
         .editing(withOwnerAndDueDate(FormData.empty(), view))
         .eachRefusal(ActionController::atControl);
   }
@@ -189,15 +187,14 @@ public class ActionController extends AbstractController {
     return FieldError.of(reason, control.name());
   }
 
-  private FormPage page(ActionView view, @Nullable String done) {
+  private FormPage page(ActionView view) {
     Caller caller = view.caller();
     List<AgencyRepresentatives> agencies =
         caller.canManageCases() ? accessService.contacts(user(), view.reference()) : List.of();
     return new FormPage(
         "actions/action.vm",
         Page.of(caller, MenuSection.ACTIONS, "Action " + view.number())
-            .withBreadcrumbs(ActionsPage.link(caller))
-            .withBanner(FlashMessage.textFor(done)),
+            .withBreadcrumbs(ActionsPage.link(caller)),
         ActionPage.of(view, agencies, LondonTime.dayOf(now())));
   }
 

@@ -40,11 +40,11 @@ public class ActionPlanController extends AbstractController {
   @Inject AccessService accessService;
 
   @GET
-  public Response plan(@QueryParam("done") @Nullable String done) {
+  public Response plan() {
     CaseView view = openCase();
     return PageResponses.show(
         "actions/plan.vm",
-        CaseHeader.subpage(view, "Actions and learning").withBanner(FlashMessage.textFor(done)),
+        CaseHeader.subpage(view, "Actions and learning"),
         ActionPlanPage.of(
             view,
             actionService.ofCase(view.caller().user(), reference),

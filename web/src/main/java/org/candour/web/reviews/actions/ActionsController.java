@@ -30,7 +30,6 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.jspecify.annotations.Nullable;
 
 /** Lists actions across all cases. */
 @Path("p/{partnership}/actions")
@@ -59,19 +58,17 @@ public class ActionsController extends AbstractController {
   String text = "";
 
   @GET
-  public Response list(
-      @QueryParam("page") @DefaultValue("1") int page, @QueryParam("done") @Nullable String done) {
-    return flow(caller(), page, done).show();
+  public Response list(@QueryParam("page") @DefaultValue("1") int page) {
+    return flow(caller(), page).show();
   }
 
-  private FormFlow flow(Caller caller, int page, @Nullable String done) {
+  private FormFlow flow(Caller caller, int page) {
     ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
     return FormFlow.of(
         form ->
             new FormPage(
                 "actions/actions.vm",
-                Page.of(caller, MenuSection.ACTIONS, "Actions")
-                    .withBanner(FlashMessage.textFor(done)),
+                Page.of(caller, MenuSection.ACTIONS, "Actions"),
                 ActionsPage.of(
                     actionService.listWithImported(user(), criteria, Math.max(1, page)),
                     caller,
@@ -85,7 +82,7 @@ public class ActionsController extends AbstractController {
   public Response remind(FormData data) {
     Caller caller = caller();
     require(caller.canManageCases() && data.is("do", "remind"));
-    return flow(caller, 1, null)
+    return flow(caller, 1)
         .submit(
             data,
             this::remindOwners,

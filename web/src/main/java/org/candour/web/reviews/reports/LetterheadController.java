@@ -8,7 +8,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,6 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.jspecify.annotations.Nullable;
 
 /** Lets the business unit set the contact details and logo on letters and reports. */
 @Path("p/{partnership}/letterhead")
@@ -45,18 +43,18 @@ public class LetterheadController extends AbstractController {
   @Inject HttpServletRequest request;
 
   @GET
-  public Response form(@QueryParam("done") @Nullable String done) {
-    return flow(manager(), done).show();
+  public Response form() {
+    return flow(manager()).show();
   }
 
-  private FormFlow flow(Caller caller, @Nullable String done) {
+  private FormFlow flow(Caller caller) {
     LetterheadRow saved = saved();
     FormData initial =
         FormData.empty()
             .with(ADDRESS.name(), saved.address())
             .with(TELEPHONE.name(), saved.telephone())
             .with(EMAIL.name(), saved.email());
-    return FormFlow.of(form -> page(caller, saved, done)).editing(initial);
+    return FormFlow.of(form -> page(caller, saved)).editing(initial);
   }
 
   @POST
@@ -65,7 +63,7 @@ public class LetterheadController extends AbstractController {
   @Heavy
   public Response save(FormData sent) {
     Caller caller = manager();
-    return flow(caller, null)
+    return flow(caller)
         .controls(ADDRESS, TELEPHONE, EMAIL)
         .refusalAt("logo", "logo")
         .save(
@@ -100,10 +98,10 @@ public class LetterheadController extends AbstractController {
     return letterheadService.find(user()).orElseThrow(NotFoundException::new);
   }
 
-  private static FormPage page(Caller caller, LetterheadRow saved, @Nullable String done) {
+  private static FormPage page(Caller caller, LetterheadRow saved) {
     return new FormPage(
         "reports/letterhead.vm",
-        Page.of(caller, MenuSection.POLICY, "Letterhead").withBanner(FlashMessage.textFor(done)),
+        Page.of(caller, MenuSection.POLICY, "Letterhead"),
         LetterheadPage.of(caller, saved));
   }
 }

@@ -66,8 +66,7 @@ public class ReportController extends AbstractController {
 
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
   @GET
-  public Response report(
-      @QueryParam("preview") @Nullable String preview, @QueryParam("done") @Nullable String done) {
+  public Response report(@QueryParam("preview") @Nullable String preview) {
     Optional<ReportView> found = find();
     if (found.isEmpty()) {
       return declareFirst();
@@ -77,11 +76,10 @@ public class ReportController extends AbstractController {
       return editor(
               SectionEditor.firstLeft(
                   SectionEditor.marked(
-                      ReportEditorPage.outline(report), ReportPage.challenges(report))),
-              done)
+                      ReportEditorPage.outline(report), ReportPage.challenges(report))))
           .show(report, FormData.empty());
     }
-    return whole(report, done)
+    return whole(report)
         .show(FormData.empty().with(SendingForm.SENT.name(), LondonTime.dayOf(now())));
   }
 
@@ -115,7 +113,7 @@ public class ReportController extends AbstractController {
   private Response handle(FormData data) {
     ReportView report = open();
     long submission = numberOrZero(data.text("submission"));
-    FormFlow flow = whole(report, null);
+    FormFlow flow = whole(report);
     return switch (data.text("do")) {
       case "submit" -> submit(flow, report, data);
       case "check" ->
@@ -207,7 +205,7 @@ public class ReportController extends AbstractController {
 
   @GET
   @Path("sections/{section}")
-  public Response edit(@PathParam("section") String id, @QueryParam("done") @Nullable String done) {
+  public Response edit(@PathParam("section") String id) {
     Optional<ReportView> found = find();
     if (found.isEmpty()) {
       return declareFirst();
@@ -215,7 +213,7 @@ public class ReportController extends AbstractController {
     ReportView report = found.get();
     require(report.section(id).isPresent());
     return report.canEdit()
-        ? editor(id, done).show(report, FormData.empty())
+        ? editor(id).show(report, FormData.empty())
         : PageResponses.redirectTo(url(report));
   }
 
@@ -226,7 +224,7 @@ public class ReportController extends AbstractController {
   public Response save(@PathParam("section") String id, FormData data) {
     ReportView report = open();
     ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
-    SectionFlow<ReportView> editor = editor(id, null);
+    SectionFlow<ReportView> editor = editor(id);
     SectionFlow.Saver<ReportView> saver =
         (input, options) ->
             reportService.execute(
@@ -292,22 +290,19 @@ public class ReportController extends AbstractController {
     return find().orElseThrow(NotFoundException::new);
   }
 
-  private static FormFlow whole(ReportView report, @Nullable String done) {
+  private static FormFlow whole(ReportView report) {
     return FormFlow.of(
-        form ->
-            new FormPage("reports/report.vm", layout(report, done), ReportPage.of(report, form)));
+        form -> new FormPage("reports/report.vm", layout(report), ReportPage.of(report, form)));
   }
 
-  private static SectionFlow<ReportView> editor(String id, @Nullable String done) {
+  private static SectionFlow<ReportView> editor(String id) {
     return new SectionFlow<>(
         report -> ReportEditorPage.editor(report, id),
         report ->
-            new FormPage(
-                "reports/editor.vm", layout(report, done), ReportEditorPage.of(report, id)));
+            new FormPage("reports/editor.vm", layout(report), ReportEditorPage.of(report, id)));
   }
 
-  private static Page layout(ReportView report, @Nullable String done) {
-    return CaseHeader.subpage(report.caseView(), report.template().name())
-        .withBanner(FlashMessage.textFor(done));
+  private static Page layout(ReportView report) {
+    return CaseHeader.subpage(report.caseView(), report.template().name());
   }
 }
