@@ -44,8 +44,12 @@ public final class ErrorCollector {
   }
 
   public void add(SourceLocation location, Kind kind, String... arguments) {
-    FrameworkError error = new FrameworkError(location, kind, List.of(arguments));
-    Set<FrameworkError> frameworkErrors = kind.sort() == Category.WARNING ? warnings : found;
+    add(new FrameworkError(location, kind, List.of(arguments)));
+  }
+
+  private void add(FrameworkError error) {
+    Set<FrameworkError> frameworkErrors =
+        error.kind().sort() == Category.WARNING ? warnings : found;
     if (frameworkErrors.size() < MOST) {
       frameworkErrors.add(error);
     } else if (frameworkErrors == found) {
@@ -55,18 +59,8 @@ public final class ErrorCollector {
 
   /** Adds errors and warnings collected separately for the same document. */
   public void addAll(ErrorCollector others) {
-    others.found.forEach(
-        frameworkError ->
-            add(
-                frameworkError.location(),
-                frameworkError.kind(),
-                frameworkError.arguments().toArray(String[]::new)));
-    others.warnings.forEach(
-        frameworkError ->
-            add(
-                frameworkError.location(),
-                frameworkError.kind(),
-                frameworkError.arguments().toArray(String[]::new)));
+    others.found.forEach(this::add);
+    others.warnings.forEach(this::add);
     truncated |= others.truncated;
   }
 

@@ -15,7 +15,9 @@ public final class InformalInputNormaliser {
       Pattern.compile("(\\d{1,2})(?:st|nd|rd|th)?[ ./-]+(\\p{L}{3,9}|\\d{1,2})[ ./-]+(\\d{4})");
   private static final List<String> MONTHS =
       List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
-  private static final List<String> NUMBERS =
+
+  /** The numbers up to twenty, each at its own index. */
+  public static final List<String> NUMBER_WORDS =
       List.of(
           "zero",
           "one",
@@ -38,6 +40,7 @@ public final class InformalInputNormaliser {
           "eighteen",
           "nineteen",
           "twenty");
+
   private static final Map<String, String> UNITS =
       Map.of(
           "(business|work|office|week) ?days?", "working days",
@@ -95,8 +98,8 @@ public final class InformalInputNormaliser {
   /** Normalises an amount to digits and the language's units. */
   public static String normaliseAmount(String text) {
     String now = text.strip().toLowerCase(Locale.UK);
-    for (int i = 0; i < NUMBERS.size(); i++) {
-      now = now.replaceAll("\\b" + NUMBERS.get(i) + "\\b", Integer.toString(i));
+    for (int i = 0; i < NUMBER_WORDS.size(); i++) {
+      now = now.replaceAll("\\b" + NUMBER_WORDS.get(i) + "\\b", Integer.toString(i));
     }
     for (Map.Entry<String, String> unit : UNITS.entrySet()) {
       now = now.replaceAll(unit.getKey(), unit.getValue());

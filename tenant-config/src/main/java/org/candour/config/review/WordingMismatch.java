@@ -1,5 +1,7 @@
 package org.candour.config.review;
 
+import static org.candour.config.parser.InformalInputNormaliser.NUMBER_WORDS;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,33 +29,11 @@ import org.candour.domain.rule.Rule;
 public record WordingMismatch(
     String rule, String at, String message, String text, String suggested) {
   private static final String OWN_FIGURE = " In our own policy, this is ";
-  private static final List<String> WORDS =
-      List.of(
-          "zero",
-          "one",
-          "two",
-          "three",
-          "four",
-          "five",
-          "six",
-          "seven",
-          "eight",
-          "nine",
-          "ten",
-          "eleven",
-          "twelve",
-          "thirteen",
-          "fourteen",
-          "fifteen",
-          "sixteen",
-          "seventeen",
-          "eighteen",
-          "nineteen",
-          "twenty");
+
   private static final Pattern AMOUNT =
       Pattern.compile(
           "(?i)(?<![\\w.-])(\\d{1,4}|"
-              + String.join("|", WORDS)
+              + String.join("|", NUMBER_WORDS)
               + ")\\b(?! unchanged)(?:[ -](working day|day|week|month|hour|year)s?\\b)?");
 
   /** A number as written, with its unit of time if it has one. */
@@ -66,7 +46,9 @@ public record WordingMismatch(
               found -> {
                 String number = found.group(1).toLowerCase(Locale.UK);
                 return new Amount(
-                    WORDS.contains(number) ? WORDS.indexOf(number) : Integer.parseInt(number),
+                    NUMBER_WORDS.contains(number)
+                        ? NUMBER_WORDS.indexOf(number)
+                        : Integer.parseInt(number),
                     Objects.requireNonNullElse(found.group(2), "").toLowerCase(Locale.UK),
                     found.group());
               })

@@ -9,7 +9,6 @@ import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.error.SourceLocation;
 import org.candour.config.error.SyntaxErrorKind;
-import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 
 /**
@@ -35,7 +34,7 @@ final class SyntaxErrorExplainer {
 
   /** Reports why the text cannot be parsed. */
   void explain(MarkedYamlEngineException exception) {
-    SourceLocation here = location(exception.getProblemMark());
+    SourceLocation here = YamlTreeBuilder.location(exception.getProblemMark());
     OptionalInt merge =
         IntStream.rangeClosed(1, lines.count())
             .filter(line -> MERGE.matcher(lines.line(line)).matches())
@@ -44,7 +43,7 @@ final class SyntaxErrorExplainer {
       add(new SourceLocation("", merge.getAsInt(), 1), SyntaxErrorKind.UNFINISHED_MERGE);
       return;
     }
-    SourceLocation opened = location(exception.getContextMark());
+    SourceLocation opened = YamlTreeBuilder.location(exception.getContextMark());
     String problem = Optional.ofNullable(exception.getProblem()).orElse("");
     String context = Optional.ofNullable(exception.getContext()).orElse("");
     if (problem.startsWith("mapping values are not allowed")) {
@@ -193,10 +192,5 @@ final class SyntaxErrorExplainer {
     all[0] = why.name();
     System.arraycopy(arguments, 0, all, 1, arguments.length);
     errors.add(location, Kind.NOT_YAML, all);
-  }
-
-  private static SourceLocation location(Optional<Mark> mark) {
-    return mark.map(m -> new SourceLocation("", m.getLine() + 1, m.getColumn() + 1))
-        .orElse(new SourceLocation("", 1, 1));
   }
 }

@@ -229,7 +229,7 @@ final class YamlTreeBuilder {
     return location(event.getEndMark());
   }
 
-  private static SourceLocation location(Optional<Mark> mark) {
+  static SourceLocation location(Optional<Mark> mark) {
     return mark.map(m -> new SourceLocation("", m.getLine() + 1, m.getColumn() + 1))
         .orElse(new SourceLocation("", 1, 1));
   }

@@ -20,7 +20,6 @@ import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.http.MaxBodySize;
@@ -67,28 +66,14 @@ public class ReturnResource extends AbstractResource {
     }
     return new OutcomeResponses<ReturnView>(ReturnResponse::of, view -> view.inCase().tag())
         .toResponse(
-            withCurrentView(user, returnService.execute(user, reference, command, options)));
+            returnService
+                .execute(user, reference, command, options)
+                .map(locator -> requireReturn(user)));
   }
 
   private ReturnView requireReturn(TenantUser user) {
     return returnService
         .view(user, new ReturnLocator(reference, review, step, agency))
         .orElseThrow(ProblemException::notFound);
-  }
-
-  /** Converts the outcome to one carrying the return's current state. */
-  private Outcome<ReturnView> withCurrentView(TenantUser user, Outcome<ReturnLocator> outcome) {
-    if (outcome instanceof Outcome.Done<ReturnLocator>) {
-      return new Outcome.Done<>(requireReturn(user));
-    }
-    if (outcome instanceof Outcome.Refused<ReturnLocator> refused) {
-      return new Outcome.Refused<>(refused.reasons());
-    }
-    if (outcome instanceof Outcome.Changed<ReturnLocator>) {
-      return new Outcome.Changed<>(requireReturn(user));
-    }
-    return outcome instanceof Outcome.KeyReused<ReturnLocator>
-        ? new Outcome.KeyReused<>()
-        : new Outcome.NotFound<>("return");
   }
 }

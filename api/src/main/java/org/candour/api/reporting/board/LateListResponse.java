@@ -2,9 +2,9 @@ package org.candour.api.reporting.board;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
+import org.candour.api.common.json.WireCodes;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateList;
 import org.candour.domain.rule.Sentence;
@@ -30,7 +30,7 @@ public record LateListResponse(
       Optional<String> reason) {
     static ItemResponse of(LateItem item) {
       return new ItemResponse(
-          code(item.kind()),
+          WireCodes.of(item.kind()),
           item.id(),
           given(item.reference()),
           given(item.source()),
@@ -38,7 +38,7 @@ public record LateListResponse(
           given(item.lead().owner()),
           item.dates().map(DueDates::first),
           item.dates().map(DueDates::current),
-          code(item.standing()),
+          WireCodes.of(item.standing()),
           item.statusText(),
           given(item.reason()));
     }
@@ -60,10 +60,6 @@ public record LateListResponse(
           item.title()
               + (item.lead().ofReview() ? "" : ": " + Sentence.uncapitalise(item.lead().name()));
     };
-  }
-
-  private static String code(Enum<?> value) {
-    return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private static Optional<String> given(String text) {

@@ -11,6 +11,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.AnswerLine;
 
 /**
@@ -141,7 +142,7 @@ public record SamplePage(
   }
 
   private static Row row(Drawn drawn, Caller caller) {
-    String aCase = ScrutinyUrls.caseUrl(caller, drawn.reference());
+    String aCase = CaseHeader.url(caller, drawn.reference());
     return new Row(
         drawn.reference(),
         aCase,

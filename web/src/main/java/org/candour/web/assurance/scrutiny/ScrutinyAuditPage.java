@@ -5,6 +5,7 @@ import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.AnswerLine;
 
@@ -36,7 +37,7 @@ public record ScrutinyAuditPage(
     return new ScrutinyAuditPage(
         audit,
         url,
-        ScrutinyUrls.caseUrl(caller, audit.reference()),
+        CaseHeader.url(caller, audit.reference()),
         audit.work().map(work -> sample(work.sample())).orElse(List.of()),
         audit.work().stream()
             .flatMap(work -> work.cases().stream())

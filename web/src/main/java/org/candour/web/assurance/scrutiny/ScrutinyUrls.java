@@ -27,10 +27,6 @@ final class ScrutinyUrls {
     return samples(caller) + Urls.of(Long.toString(sequence));
   }
 
-  static String caseUrl(Caller caller, String reference) {
-    return Urls.inPartnership(caller, "cases", reference);
-  }
-
   static Page page(Caller caller, String title) {
     return Page.of(caller, MenuSection.SCRUTINY, title);
   }

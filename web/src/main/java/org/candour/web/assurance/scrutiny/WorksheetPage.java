@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.candour.application.assurance.scrutiny.Worksheet;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
@@ -32,7 +33,7 @@ public record WorksheetPage(
         sheet,
         url,
         audit,
-        ScrutinyUrls.caseUrl(sheet.audit().caller(), sheet.reference()),
+        CaseHeader.url(sheet.audit().caller(), sheet.reference()),
         sheet.questions().stream()
             .map(
                 question ->

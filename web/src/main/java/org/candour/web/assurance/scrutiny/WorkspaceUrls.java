@@ -7,6 +7,7 @@ import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.ScrutineerMenu;
@@ -81,7 +82,7 @@ public final class WorkspaceUrls {
       case AUDIT -> audit(caller, task.target());
       case DIARY -> diary(caller);
       case DUTY -> base(caller) + Urls.of("duties", task.target());
-      case CASE -> ScrutinyUrls.caseUrl(caller, task.target());
+      case CASE -> CaseHeader.url(caller, task.target());
     };
   }
 }

@@ -95,7 +95,7 @@ public class SavedForms {
                         content ->
                             forms.save(
                                 purpose, whose.partnership(), whose.person(), browser, content)))
-        .map(id -> new SavedFormLink(withSavedForm(urlOf(request), id), cookie(browser)));
+        .map(id -> new SavedFormLink(DraftToken.resumeUrl(urlOf(request), id), cookie(browser)));
   }
 
   /**
@@ -109,10 +109,6 @@ public class SavedForms {
             .filter(parameter -> !parameter.startsWith(FormInputRestorer.PARAMETER + "="))
             .collect(Collectors.joining("&"));
     return request.getRequestURI() + (query.isEmpty() ? "" : "?" + query);
-  }
-
-  private static String withSavedForm(String url, String id) {
-    return url + (url.contains("?") ? "&" : "?") + FormInputRestorer.PARAMETER + "=" + id;
   }
 
   /** Returns the saved form with which the page's URL asks to be refilled. */
