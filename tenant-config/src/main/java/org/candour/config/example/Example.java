@@ -29,4 +29,9 @@ public record Example(
     Map<String, Value> facts,
     List<ExampleAction> given,
     ExampleAction when,
-    ExampleExpectations then) {}
+    ExampleExpectations then) {
+
+  String requiredReview() {
+    return review.orElseThrow(() -> new InvalidExampleException("The example names no review."));
+  }
+}

@@ -93,9 +93,6 @@ record ExampleDeadlineFormatter(ExampleRun run, Example example) {
   }
 
   private ReviewStatus review() {
-    return run.status(
-        example
-            .review()
-            .orElseThrow(() -> new InvalidExampleException("The example names no review.")));
+    return run.status(example.requiredReview());
   }
 }

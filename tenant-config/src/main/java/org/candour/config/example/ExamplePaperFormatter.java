@@ -57,9 +57,6 @@ record ExamplePaperFormatter(ExampleRun run, Example example) {
   }
 
   private String review() {
-    return run.review(
-        example
-            .review()
-            .orElseThrow(() -> new InvalidExampleException("The example names no review.")));
+    return run.review(example.requiredReview());
   }
 }

@@ -21,10 +21,7 @@ import org.candour.engine.assessment.StepStatus;
 /** Formats the state of steps, tests and seats in example notation. */
 record ExampleStepFormatter(ExampleRun run, Example example) {
   private ReviewStatus review() {
-    return run.status(
-        example
-            .review()
-            .orElseThrow(() -> new InvalidExampleException("The example names no review.")));
+    return run.status(example.requiredReview());
   }
 
   private Optional<ReviewType> ofTheCase() {

@@ -142,4 +142,10 @@ record FrameworkDisplayNames(Framework framework) {
         .map(message -> " " + message)
         .orElse("");
   }
+
+  /** Returns the quoted label of one of these questions, or its id if it is not among them. */
+  static String quotedQuestion(Stream<Field> questions, String id) {
+    return quoted(
+        questions.filter(field -> field.id().equals(id)).map(Field::label).findFirst().orElse(id));
+  }
 }

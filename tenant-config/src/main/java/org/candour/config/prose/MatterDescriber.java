@@ -1,7 +1,6 @@
 package org.candour.config.prose;
 
 import java.util.List;
-import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.MatterType;
@@ -94,14 +93,7 @@ record MatterDescriber(ReviewType type, MatterType matter) {
   private String questions(List<String> ids) {
     return Sentence.and(
         ids.stream()
-            .map(
-                id ->
-                    type.questions()
-                        .filter(field -> field.id().equals(id))
-                        .map(Field::label)
-                        .findFirst()
-                        .orElse(id))
-            .map(FrameworkDisplayNames::quoted)
+            .map(id -> FrameworkDisplayNames.quotedQuestion(type.questions(), id))
             .toList());
   }
 }

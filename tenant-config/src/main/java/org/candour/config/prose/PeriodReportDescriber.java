@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.domain.form.Field;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewDocument;
@@ -83,12 +82,7 @@ record PeriodReportDescriber(
   }
 
   private String question(String id) {
-    return FrameworkDisplayNames.quoted(
-        displayNames.framework().reviews().values().stream()
-            .flatMap(ReviewType::questions)
-            .filter(field -> field.id().equals(id))
-            .map(Field::label)
-            .findFirst()
-            .orElse(id));
+    return FrameworkDisplayNames.quotedQuestion(
+        displayNames.framework().reviews().values().stream().flatMap(ReviewType::questions), id);
   }
 }

@@ -1,7 +1,6 @@
 package org.candour.config.prose;
 
 import java.util.stream.Stream;
-import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
@@ -68,12 +67,7 @@ record PublicationDescriber(ReviewType type, Step step, ClauseCollector clauses)
   }
 
   private String question(String id) {
-    return FrameworkDisplayNames.quoted(
-        type.questions()
-            .filter(field -> field.id().equals(id))
-            .map(Field::label)
-            .findFirst()
-            .orElse(id));
+    return FrameworkDisplayNames.quotedQuestion(type.questions(), id);
   }
 
   private String answer(String id) {

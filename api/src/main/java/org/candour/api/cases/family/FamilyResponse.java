@@ -1,7 +1,6 @@
 package org.candour.api.cases.family;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.candour.api.cases.FactResponse;
 import org.candour.api.cases.SubjectResponse;
 import org.candour.api.common.json.JsonResponse;
@@ -45,14 +44,6 @@ public record FamilyResponse(
         member.id(),
         member.displayName(),
         family.relationshipToFirst(member),
-        fields.stream()
-            .flatMap(
-                field ->
-                    Stream.ofNullable(member.details().get(field.id()))
-                        .map(
-                            value ->
-                                new FactResponse(
-                                    field.id(), field.label(), value, field.displayText(value))))
-            .toList());
+        FactResponse.answered(fields, member.details()));
   }
 }

@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.api.cases.FactResponse;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.reviews.contacts.ContactLetter;
@@ -88,15 +87,7 @@ public record ContactsResponse(
         person.description(),
         person.isPractitioner(),
         person.doNotContact(),
-        person.fields().stream()
-            .flatMap(
-                field ->
-                    Stream.ofNullable(person.details().get(field.id()))
-                        .map(
-                            value ->
-                                new FactResponse(
-                                    field.id(), field.label(), value, field.displayText(value))))
-            .toList(),
+        FactResponse.answered(person.fields(), person.details()),
         view.owedTo(person).stream()
             .map(
                 step ->

@@ -13,7 +13,6 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
-import org.candour.domain.rule.Reason;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -130,17 +129,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
     Page layout = CaseHeader.subpage(view, title());
     return FormFlow.of(form -> new FormPage("family/member.vm", layout, page(form.errors())))
         .check(data -> errors())
-        .eachRefusal(this::toError);
-  }
-
-  private FieldError toError(Reason reason) {
-    return FieldError.of(
-        reason,
-        reason
-            .field()
-            .filter(id -> fields().stream().anyMatch(field -> field.id().equals(id)))
-            .map(PREFIX::concat)
-            .orElse(""));
+        .eachRefusal(reason -> FieldError.atQuestion(reason, PREFIX, fields()));
   }
 
   private String title() {

@@ -13,7 +13,6 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SubjectFields;
@@ -120,17 +119,7 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
                     CaseHeader.subpage(view, "Subject of the review"),
                     page(form.errors())))
         .check(data -> errors())
-        .eachRefusal(this::toError);
-  }
-
-  private FieldError toError(Reason reason) {
-    return FieldError.of(
-        reason,
-        reason
-            .field()
-            .filter(id -> fields().stream().anyMatch(field -> field.id().equals(id)))
-            .map(FormAnswers.FACT::concat)
-            .orElse(""));
+        .eachRefusal(reason -> FieldError.atQuestion(reason, FormAnswers.FACT, fields()));
   }
 
   private SubjectPage page(List<FieldError> errors) {

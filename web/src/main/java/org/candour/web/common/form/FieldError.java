@@ -1,6 +1,7 @@
 package org.candour.web.common.form;
 
 import java.util.List;
+import org.candour.domain.form.Field;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.web.common.ReasonView;
@@ -25,6 +26,16 @@ public record FieldError(String control, ReasonView reason, boolean overridable,
         ReasonView.of(reason),
         ReasonView.isOverridable(reason),
         reason.rule().map(Rule::text).orElse(""));
+  }
+
+  /**
+   * Places a refusal at the question that it names, if the form asks it.
+   *
+   * @param prefix what precedes a question's id in the name of its control
+   */
+  public static FieldError atQuestion(Reason reason, String prefix, List<Field> asked) {
+    String id = reason.field().orElse("");
+    return of(reason, asked.stream().anyMatch(field -> field.id().equals(id)) ? prefix + id : "");
   }
 
   /** Returns a copy that the user can override by giving a reason. */
