@@ -101,7 +101,7 @@ record AgendaForm(
             MeetingControls.STARTS.onlyIf(this::isNewMeeting),
             MeetingControls.PLACE.onlyIf(this::isNewMeeting),
             MeetingControls.LINK.onlyIf(this::isNewMeeting))
-        .refusals(reasons -> reasons.stream().map(AgendaForm::toFieldError).toList());
+        .eachRefusal(AgendaForm::toFieldError);
   }
 
   private static FieldError toFieldError(Reason reason) {
@@ -132,7 +132,7 @@ record AgendaForm(
   }
 
   private AgendaPage page(FormData data) {
-    String address = CaseHeader.url(view.caller(), view.reference());
+    String address = CaseHeader.url(view);
     return new AgendaPage(
         CaseHeader.name(view),
         address + Urls.of("reviews", review, "steps", step.step().id(), "plan-meeting"),

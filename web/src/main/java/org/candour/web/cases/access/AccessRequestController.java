@@ -16,7 +16,6 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -57,15 +56,13 @@ public class AccessRequestController extends AbstractController {
   }
 
   static String caseListUrl(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "cases");
+    return Urls.inPartnership(caller, "cases");
   }
 
   static FormFlow flow(Caller caller) {
     return FormFlow.of(form -> page(caller))
         .controls(CASE_REFERENCE, REASON)
-        .refusals(
-            reasons ->
-                reasons.stream().map(reason -> FieldError.of(reason, REASON.name())).toList());
+        .refusalsAt(REASON.name());
   }
 
   private static FormPage page(Caller caller) {
@@ -73,7 +70,6 @@ public class AccessRequestController extends AbstractController {
         "access/ask.vm",
         Page.of(caller, MenuSection.CASES, "Request access to a case")
             .withBreadcrumbs(Link.to("Cases", caseListUrl(caller))),
-        new View(
-            Urls.of("p", caller.user().partnership().value(), "ask-access"), caseListUrl(caller)));
+        new View(Urls.inPartnership(caller, "ask-access"), caseListUrl(caller)));
   }
 }

@@ -122,7 +122,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
     return FormFlow.of(form -> page(inputTemplate(), form.errors()))
         .controls(selection(), WHY.onlyIf(data -> hasSelection()))
         .check(data -> valueErrors())
-        .refusals(reasons -> reasons.stream().map(this::atControl).toList())
+        .eachRefusal(this::atControl)
         .requiredVersion(view.tag())
         .preview(data -> page("cases/corrections/check.vm", List.of()));
   }
@@ -138,7 +138,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   }
 
   private FormPage page(String template, List<FieldError> errors) {
-    String history = CaseHeader.url(view.caller(), view.reference()) + "/history";
+    String history = CaseHeader.url(view) + "/history";
     CorrectionPage.Change change =
         new CorrectionPage.Change(
             field().map(Field::label).orElse(correctsEventTime() ? "When it happened" : ""),

@@ -101,15 +101,14 @@ public class MattersController extends AbstractController {
       return PageResponses.redirectTo(
           Urls.of("p", partnership, "reports") + "?reference=" + Urls.encode(opened.reference()));
     }
-    return PageResponses.redirectTo(
-        CaseHeader.url(opened.caller(), opened.reference()), FlashMessage.MATTER_OPENED);
+    return PageResponses.redirectTo(CaseHeader.url(opened), FlashMessage.MATTER_OPENED);
   }
 
   static FormFlow flow(Caller caller, ReviewType type) {
     return FormFlow.of(form -> page(caller, type, form))
         .check(data -> FormAnswers.of(type.referral().askedQuestions(), data).errors())
         .acceptingPastEvent()
-        .refusals(reasons -> reasons.stream().map(reason -> atQuestion(type, reason)).toList());
+        .eachRefusal(reason -> atQuestion(type, reason));
   }
 
   private static FormPage page(Caller caller, ReviewType type, FormView form) {
@@ -156,6 +155,6 @@ public class MattersController extends AbstractController {
   }
 
   private static Link business(Caller caller) {
-    return Link.to("Business", Urls.of("p", caller.user().partnership().value(), "business"));
+    return Link.to("Business", Urls.inPartnership(caller, "business"));
   }
 }

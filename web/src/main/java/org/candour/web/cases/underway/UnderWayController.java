@@ -113,7 +113,7 @@ public class UnderWayController extends AbstractController {
                   UnderWayPage.of(form, preview, url(caller), forecast));
             })
         .check(data -> form.errors(preview.refusals()))
-        .refusals(reasons -> reasons.stream().map(form::atControl).toList());
+        .eachRefusal(form::atControl);
   }
 
   private ForecastCard forecast(Caller caller, UnderWayForm form, UnderWayCase preview) {
@@ -154,6 +154,6 @@ public class UnderWayController extends AbstractController {
   }
 
   private static String url(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "under-way");
+    return Urls.inPartnership(caller, "under-way");
   }
 }

@@ -37,11 +37,6 @@ public record ClosureImpactSection(
   /** A sentence about two steps of a case that would be out of order. */
   public record OutOfOrderLine(String reference, String href, String message) {}
 
-  /** Returns an empty section, for use before the impact is calculated. */
-  static ClosureImpactSection none() {
-    return new ClosureImpactSection("", List.of(), 0, List.of());
-  }
-
   /** One affected deadline. */
   public record Row(
       String reference,
@@ -176,7 +171,7 @@ public record ClosureImpactSection(
   }
 
   private static String href(String reference, Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "cases", reference);
+    return Urls.inPartnership(caller, "cases", reference);
   }
 
   private static String day(Optional<StepDeadline> due, String otherwise) {

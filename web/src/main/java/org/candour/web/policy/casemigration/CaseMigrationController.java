@@ -30,7 +30,6 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -110,7 +109,7 @@ public class CaseMigrationController extends AbstractController {
   }
 
   private static String base(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value());
+    return Urls.inPartnership(caller);
   }
 
   /** Loads a version that has a text, either published or sent for approval. */
@@ -126,11 +125,7 @@ public class CaseMigrationController extends AbstractController {
   }
 
   private FormFlow flow(Caller caller, int pageNumber) {
-    return FormFlow.of(form -> page(caller, pageNumber))
-        .controls(CASES)
-        .refusals(
-            reasons ->
-                reasons.stream().map(reason -> FieldError.of(reason, CASES.name())).toList());
+    return FormFlow.of(form -> page(caller, pageNumber)).controls(CASES).refusalsAt(CASES.name());
   }
 
   private FormPage page(Caller caller, int pageNumber) {
