@@ -290,7 +290,8 @@ class CaseEntryDescriptionsTest {
             Optional.of("returns"),
             Optional.of("police"),
             new AttachedFile("f1", "application/pdf", 312, "00ff", Optional.of(4L)),
-            Map.of(AttachedFile.NAME, new Value.Text("Notes.pdf"))),
+            Map.of(AttachedFile.NAME, new Value.Text("Notes.pdf")),
+            Optional.empty()),
         new AgencyEvent.AgenciesAsked(
             "r1", "returns", Set.of("police"), Optional.empty(), true, Map.of()),
         new AgencyEvent.AgenciesAsked(
@@ -423,7 +424,18 @@ class CaseEntryDescriptionsTest {
             MeetingMode.IN_ROOM,
             "Chief inspector");
     List<Vote> votes = List.of(new Vote(MO, "police", Ballot.NO));
-    return new Sitting("panel", "m1", "i1", 4, "00ff", Optional.of(MO), List.of(chair), votes, 1);
+    return new Sitting(
+        "panel",
+        "m1",
+        "i1",
+        4,
+        "00ff",
+        Optional.of(MO),
+        List.of(chair),
+        votes,
+        1,
+        Map.of(),
+        Set.of());
   }
 
   private static CaseView view() {

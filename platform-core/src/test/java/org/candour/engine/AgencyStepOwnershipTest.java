@@ -143,6 +143,10 @@ class AgencyStepOwnershipTest {
         List.of(),
         Optional.empty(),
         Map.of("opinion", Set.of("returns")),
-        Optional.empty());
+        Optional.empty(),
+        Map.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
   }
 }

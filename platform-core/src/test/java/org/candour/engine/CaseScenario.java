@@ -345,7 +345,8 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
         Optional.of(step),
         agency,
         new AttachedFile("f1", "application/pdf", 312, "00ff", Optional.empty()),
-        Map.of(AttachedFile.NAME, new Value.Text("Notes.pdf")));
+        Map.of(AttachedFile.NAME, new Value.Text("Notes.pdf")),
+        Optional.empty());
   }
 
   public static JournalEvent corrects(long sequence, String field, Value value) {
@@ -382,7 +383,9 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
         Optional.of(person),
         s.present(),
         s.votes(),
-        s.withdrawn());
+        s.withdrawn(),
+        Map.of(),
+        Set.of());
   }
 
   static Sitting sitting(String body, List<Attendee> present, Ballot ballot) {
@@ -391,7 +394,8 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
             .filter(a -> a.seat().isPresent())
             .map(a -> new Vote(a.person(), a.seat().orElseThrow(), ballot))
             .toList();
-    return new Sitting(body, "m1", "i1", 7, "", Optional.empty(), present, votes, 0);
+    return new Sitting(
+        body, "m1", "i1", 7, "", Optional.empty(), present, votes, 0, Map.of(), Set.of());
   }
 
   static List<Attendee> seated(String body, PersonId person) {

@@ -169,7 +169,9 @@ class CircularAndMinimalStepsTest {
                     Optional.empty(),
                     CaseScenario.seated("forum", PeopleFixtures.DIRECTOR),
                     List.of(),
-                    0)),
+                    0,
+                    Map.of(),
+                    Set.of())),
             Optional.empty());
     CaseScenario decided =
         CaseScenario.referred()

@@ -63,7 +63,14 @@ public final class DecisionFixtures {
   }
 
   public static DecisionOption option(String id) {
-    return new DecisionOption(id, "“" + id + "”", Optional.empty(), Optional.empty(), Set.of());
+    return new DecisionOption(
+        id,
+        "“" + id + "”",
+        Optional.empty(),
+        Optional.empty(),
+        Set.of(),
+        Optional.empty(),
+        OutcomeEffect.none());
   }
 
   static DecisionOption exercise() {
@@ -73,7 +80,9 @@ public final class DecisionFixtures {
         "Learning exercise",
         Optional.of(no("died", "the child is alive")),
         Optional.of(rule),
-        Set.of());
+        Set.of(),
+        Optional.empty(),
+        OutcomeEffect.none());
   }
 
   static Step scrutiny() {

@@ -3,10 +3,12 @@ package org.candour.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
 import org.candour.engine.assessment.DecisionOptions;
@@ -22,7 +24,9 @@ class DecisionOptionsTest {
             exercise.label(),
             exercise.onlyWhen(),
             exercise.rule().map(rule -> rule.at(level)),
-            Set.of());
+            Set.of(),
+            Optional.empty(),
+            OutcomeEffect.none());
     return new DecisionOptions(new Facts(facts))
         .choice((Step.Decision) DecisionFixtures.whatNext(), option);
   }

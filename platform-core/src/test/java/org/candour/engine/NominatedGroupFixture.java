@@ -79,7 +79,9 @@ public final class NominatedGroupFixture {
                 new Exclusion.Declared(
                     yes(INTEREST, "has an interest in the matter"),
                     Optional.of(INDEPENDENT),
+                    false,
                     false)),
+            List.of(),
             List.of());
     Eligibility clinician = new Eligibility(List.of(), List.of(), List.of("director"));
     return ConstitutionFixture.of(

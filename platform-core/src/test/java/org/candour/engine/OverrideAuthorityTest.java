@@ -28,7 +28,9 @@ class OverrideAuthorityTest {
           Enforcement.REFUSE_UNLESS_REASON,
           new Citation("Handbook", "Publication"),
           Optional.empty(),
-          Optional.of(new OverrideAuthority(Map.of("chair", "Independent Chair"))));
+          Optional.of(new OverrideAuthority(Map.of("chair", "Independent Chair"))),
+          false,
+          Optional.empty());
 
   private static ValidationResult judgement() {
     ValidationResult result = new ValidationResult();

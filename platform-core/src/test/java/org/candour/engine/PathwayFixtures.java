@@ -180,7 +180,8 @@ public final class PathwayFixtures {
         List.of(),
         Set.of("child", "died", "abuse", "aware"),
         List.of(must(SUMMARY, rule("NS-F-02", "A referral says what happened."))),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   private static Step notice() {
@@ -321,7 +322,8 @@ public final class PathwayFixtures {
             List.of(DIRECTOR),
             Set.of(),
             List.of(),
-            Optional.empty()),
+            Optional.empty(),
+            List.of()),
         List.of(decides));
   }
 

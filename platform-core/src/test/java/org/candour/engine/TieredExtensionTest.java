@@ -24,13 +24,15 @@ class TieredExtensionTest {
           RuleFixtures.rule("NS-H-42", "The scrutineer may give 20 working days."),
           List.of(new Owner.HolderOf("scrutineer", "the Independent Scrutineer")),
           Optional.of(PathwayFixtures.elapsed(20)),
+          Optional.empty(),
           Optional.empty());
   private static final Extension DIRECTOR =
       new Extension(
           RuleFixtures.rule("NS-H-41", "The Director may give 10 working days."),
           List.of(PathwayFixtures.DIRECTOR),
           Optional.of(PathwayFixtures.elapsed(10)),
-          Optional.of(BEYOND));
+          Optional.of(BEYOND),
+          Optional.empty());
 
   private final CaseScenario story =
       CaseScenario.referred(

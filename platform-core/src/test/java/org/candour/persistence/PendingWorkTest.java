@@ -276,7 +276,8 @@ class PendingWorkTest {
             LocalDate.of(2026, 3, 2),
             TestStore.NOW,
             false,
-            List.of(new ReleaseRow.PublicFile("copy", "Report", "application/pdf", "pdf", 1)));
+            List.of(new ReleaseRow.PublicFile("copy", "Report", "application/pdf", "pdf", 1)),
+            List.of());
     db.run(tx -> tx.repository(ReleaseRepository.class).save(db.here(), release));
 
     assertThat(pending(db)).isEmpty();

@@ -600,7 +600,8 @@ public final class CasePageFixture {
         role == PrimaryRole.SCRUTINEER,
         framework,
         false,
-        role);
+        role,
+        role == PrimaryRole.SCRUTINEER);
   }
 
   private List<VisibleTask> tasksOf(PersonId person) {

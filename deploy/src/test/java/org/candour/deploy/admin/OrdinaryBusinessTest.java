@@ -596,7 +596,12 @@ class OrdinaryBusinessTest {
             Optional.of("Share sooner."),
             List.of(
                 new ActionCommand.AgreeActions.Agreed(
-                    "Ring.", "tvp", Optional.empty(), today, Optional.of("Calls made.")))));
+                    "Ring.",
+                    "tvp",
+                    Optional.empty(),
+                    today,
+                    Optional.of("Calls made."),
+                    Optional.empty()))));
     done(
         casework
             .actions()

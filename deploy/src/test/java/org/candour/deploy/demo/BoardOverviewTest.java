@@ -160,7 +160,8 @@ class BoardOverviewTest {
                         "icb",
                         Optional.empty(),
                         ReportingFixture.TODAY,
-                        Optional.of("An audit shows it.")))
+                        Optional.of("An audit shows it."),
+                        Optional.empty()))
             .toList();
     done(
         fixture

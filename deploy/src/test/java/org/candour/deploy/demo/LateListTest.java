@@ -216,7 +216,8 @@ class LateListTest {
                     "icb",
                     Optional.empty(),
                     TODAY,
-                    Optional.of("An audit shows it.")))));
+                    Optional.of("An audit shows it."),
+                    Optional.empty()))));
     assertThat(action()).isEmpty();
     advance(1);
     String id = action().orElseThrow().id();

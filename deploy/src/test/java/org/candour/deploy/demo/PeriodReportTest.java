@@ -456,6 +456,8 @@ class PeriodReportTest {
                     "Yearly report",
                     "Our year.",
                     "",
+                    "",
+                    List.of(),
                     ""),
                 NOW))
             .release(REVIEW, step)

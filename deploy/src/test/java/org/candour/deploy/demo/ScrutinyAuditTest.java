@@ -733,7 +733,8 @@ class ScrutinyAuditTest {
                             "county-council",
                             Optional.empty(),
                             TODAY.plusMonths(3),
-                            Optional.of("It is minuted.")))),
+                            Optional.of("It is minuted."),
+                            Optional.empty()))),
                 CommandOptions.now()));
 
     CaseView answered =

@@ -277,7 +277,16 @@ class PublicationTest {
                 review.execute(
                     "mo",
                     new PublicationCommand.PrepareRelease(
-                        REVIEW, STEP, Optional.empty(), List.of(report), "A", "B", "", ""))))
+                        REVIEW,
+                        STEP,
+                        Optional.empty(),
+                        List.of(report),
+                        "A",
+                        "B",
+                        "",
+                        "",
+                        List.of(),
+                        ""))))
         .contains("name of the reviewer");
     review.markAwaitingScan(report);
     assertThat(refusal(review.prepare("Child A", report))).contains("virus scan");

@@ -387,7 +387,9 @@ public final class PublishingCase {
             title,
             "Agencies <b>did not</b> share concerns.",
             "Ruth Vale",
-            "A date was wrong."));
+            "A date was wrong.",
+            List.of(),
+            ""));
   }
 
   public Outcome<PublicationView> submit(String checker, String reason) {

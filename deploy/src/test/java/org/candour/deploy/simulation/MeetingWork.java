@@ -178,7 +178,10 @@ record MeetingWork(Visit visit) {
     if ((visit.offer(Offer.Act.RAISE_DISAGREEMENT).isPresent()
             || visit.offer(Offer.Act.ESCALATE_DISAGREEMENT).isPresent())
         && visit.plot().setback()) {
-      execute(meeting, new AgendaCommand.DisagreeOnItem(item.item(), Answers.TEXT, List.of()));
+      execute(
+          meeting,
+          new AgendaCommand.DisagreeOnItem(
+              item.item(), Answers.TEXT, List.of(), Optional.empty(), Map.of()));
       return "disagreement";
     }
     Offer offer =

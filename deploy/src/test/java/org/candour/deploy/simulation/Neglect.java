@@ -131,7 +131,8 @@ final class Neglect {
                             agency(0),
                             Optional.of(contact(0)),
                             by,
-                            Optional.of(Answers.TEXT))),
+                            Optional.of(Answers.TEXT),
+                            Optional.empty())),
                     Optional.of(Answers.TEXT)))
             .assessment()
             .plan()

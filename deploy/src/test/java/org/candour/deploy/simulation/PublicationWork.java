@@ -105,6 +105,8 @@ record PublicationWork(Visit visit) {
                     "A simulated review",
                     Answers.TEXT + " " + visit.dice().between(0, 999),
                     release.rules().namesReviewer() ? "An independent reviewer" : "",
+                    "",
+                    List.of(),
                     ""))
             .release(review, step)
             .orElseThrow();

@@ -31,7 +31,8 @@ record ReportWork(Visit visit) {
                   Optional.of(Answers.TEXT + " Revision " + section.revision()),
                   section.revision(),
                   section.questions().stream()
-                      .collect(Collectors.toMap(ReportQuestion::id, question -> Answers.TEXT))));
+                      .collect(Collectors.toMap(ReportQuestion::id, question -> Answers.TEXT)),
+                  false));
     }
     if (!report.decided()) {
       return "started";

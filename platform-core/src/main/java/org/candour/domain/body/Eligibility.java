@@ -16,13 +16,8 @@ public record Eligibility(List<Exclusion> notIf, List<String> questions, List<St
     by = List.copyOf(by);
   }
 
-  /** Creates conditions that do not specify who appoints. */
-  public Eligibility(List<Exclusion> notIf, List<String> questions) {
-    this(notIf, questions, List.of());
-  }
-
   /** Returns an eligibility with no conditions. */
   public static Eligibility unrestricted() {
-    return new Eligibility(List.of(), List.of());
+    return new Eligibility(List.of(), List.of(), List.of());
   }
 }

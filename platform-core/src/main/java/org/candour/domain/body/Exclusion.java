@@ -33,10 +33,6 @@ public sealed interface Exclusion {
    */
   record Declared(Criterion when, Optional<Rule> rule, boolean deputiesOnly, boolean optional)
       implements Exclusion {
-    /** Creates an exclusion whose questions must be answered. */
-    public Declared(Criterion when, Optional<Rule> rule, boolean deputiesOnly) {
-      this(when, rule, deputiesOnly, false);
-    }
 
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {

@@ -29,11 +29,7 @@ public record Facts(
 
   /** Creates the facts of a case with one subject. */
   public Facts(Map<String, Value> values) {
-    this(values, Map.of());
-  }
-
-  public Facts(Map<String, Value> values, Map<String, Map<String, Value>> others) {
-    this(values, others, Meanings.UNDECLARED);
+    this(values, Map.of(), Meanings.UNDECLARED);
   }
 
   /** Returns a copy whose facts have these meanings. */

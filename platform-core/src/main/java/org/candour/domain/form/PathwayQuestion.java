@@ -42,32 +42,6 @@ public record PathwayQuestion(
     mustBe = Set.copyOf(mustBe);
   }
 
-  /**
-   * Creates a question that every client must answer if it has a rule, and that has no document.
-   */
-  public PathwayQuestion(
-      Field field,
-      Optional<Rule> rule,
-      Set<String> onlyFor,
-      Optional<Criterion> onlyWhen,
-      Set<String> mustBe,
-      Optional<Field> each,
-      Optional<String> unlessAnswered,
-      Optional<Prefill> prefill) {
-    this(
-        field,
-        rule,
-        onlyFor,
-        onlyWhen,
-        mustBe,
-        each,
-        unlessAnswered,
-        prefill,
-        false,
-        DocumentRules.NONE,
-        Optional.empty());
-  }
-
   /** Creates a question that is not tied to the entries of a group fact. */
   public PathwayQuestion(
       Field field,
@@ -83,6 +57,9 @@ public record PathwayQuestion(
         mustBe,
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
+        false,
+        DocumentRules.NONE,
         Optional.empty());
   }
 

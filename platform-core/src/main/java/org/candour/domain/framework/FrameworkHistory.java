@@ -41,15 +41,9 @@ public record FrameworkHistory(
     withdrawn = List.copyOf(withdrawn);
   }
 
-  /** Creates a history that covers no day before its first version. */
-  public FrameworkHistory(
-      List<Framework> versions, Optional<Instant> agencyWideUntil, List<Framework> withdrawn) {
-    this(versions, agencyWideUntil, withdrawn, Optional.empty());
-  }
-
   /** Creates a history with no withdrawn versions. */
   public FrameworkHistory(List<Framework> versions, Optional<Instant> everybodyUntil) {
-    this(versions, everybodyUntil, List.of());
+    this(versions, everybodyUntil, List.of(), Optional.empty());
   }
 
   /** Creates a history in which agency-wide access to cases never applied. */

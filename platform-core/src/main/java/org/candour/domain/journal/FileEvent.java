@@ -27,16 +27,6 @@ public sealed interface FileEvent extends JournalEvent {
       answers = Map.copyOf(answers);
     }
 
-    /** Creates the event for a file that is not one of a step's documents. */
-    public FileAttached(
-        Optional<String> review,
-        Optional<String> step,
-        Optional<String> agency,
-        AttachedFile file,
-        Map<String, Value> answers) {
-      this(review, step, agency, file, answers, Optional.empty());
-    }
-
     /** Returns the step that the file belongs to, if any. */
     public Optional<ReviewStepKey> of() {
       return review.flatMap(reviewId -> step.map(stepId -> new ReviewStepKey(reviewId, stepId)));
@@ -49,7 +39,8 @@ public sealed interface FileEvent extends JournalEvent {
 
     /** Returns a copy with all file details withheld. */
     public FileAttached withheld() {
-      return new FileAttached(review, step, agency, AttachedFile.withheld(), Map.of());
+      return new FileAttached(
+          review, step, agency, AttachedFile.withheld(), Map.of(), Optional.empty());
     }
   }
 

@@ -46,17 +46,6 @@ public sealed interface ProgressEvent extends StepEvent {
       answers = Map.copyOf(answers);
     }
 
-    /** Creates the event for a duty that was not completed by email. */
-    public StepDone(
-        String review,
-        String step,
-        Optional<String> agency,
-        Optional<String> answer,
-        Map<String, Value> answers,
-        Optional<PersonId> writtenBy) {
-      this(review, step, agency, answer, answers, writtenBy, Optional.empty());
-    }
-
     /**
      * Creates the event for a notice emailed to all its recipients by the entry with this sequence
      * number.
@@ -79,7 +68,7 @@ public sealed interface ProgressEvent extends StepEvent {
         Optional<String> agency,
         Optional<String> answer,
         Map<String, Value> answers) {
-      this(review, step, agency, answer, answers, Optional.empty());
+      this(review, step, agency, answer, answers, Optional.empty(), Optional.empty());
     }
   }
 

@@ -35,19 +35,6 @@ public record Sitting(
     int withdrawn,
     Map<String, Integer> filled,
     Set<ChairTurn> aside) {
-  /** Creates a sitting with no record of how many seats were filled. */
-  public Sitting(
-      String body,
-      String meeting,
-      String item,
-      long place,
-      String hash,
-      Optional<PersonId> chair,
-      List<Attendee> present,
-      List<Vote> votes,
-      int withdrawn) {
-    this(body, meeting, item, place, hash, chair, present, votes, withdrawn, Map.of(), Set.of());
-  }
 
   public Sitting {
     present = List.copyOf(present);

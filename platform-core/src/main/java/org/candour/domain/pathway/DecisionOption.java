@@ -34,16 +34,6 @@ public record DecisionOption(
     concepts = Set.copyOf(concepts);
   }
 
-  /** Creates an option that neither reopens steps nor closes the review. */
-  public DecisionOption(
-      String id,
-      String label,
-      Optional<Criterion> onlyWhen,
-      Optional<Rule> rule,
-      Set<String> concepts) {
-    this(id, label, onlyWhen, rule, concepts, Optional.empty(), OutcomeEffect.none());
-  }
-
   /** Whether it decides nothing, so that its decision is taken again. */
   public boolean goesBack() {
     return !effect.reopens().isEmpty();

@@ -27,18 +27,6 @@ public record EndorsementOutcome(
     rulesOut = Set.copyOf(rulesOut);
   }
 
-  /** Creates an outcome that does not invite reconsideration. */
-  public EndorsementOutcome(
-      String id,
-      String label,
-      Effect effect,
-      OutcomeEffect outcomeEffect,
-      Set<String> rulesOut,
-      Optional<String> instead,
-      boolean keepsOtherSteps) {
-    this(id, label, effect, outcomeEffect, rulesOut, instead, keepsOtherSteps, false);
-  }
-
   /** The outcome's effect on the decision. */
   public enum Effect {
     /** The decision is upheld and the review continues. */

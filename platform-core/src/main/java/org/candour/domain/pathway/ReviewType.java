@@ -56,39 +56,6 @@ public record ReviewType(
     measuredBy = List.copyOf(measuredBy);
   }
 
-  /** Creates a review type with no step-specific email settings and no report. */
-  public ReviewType(
-      String id,
-      String name,
-      String concept,
-      Rule rule,
-      Optional<Criterion> onlyWhen,
-      List<WeightedCriterion> tests,
-      Referral referral,
-      List<Step> steps,
-      List<Prohibition> prohibits,
-      Optional<LocalDate> until,
-      Map<String, Set<String>> blind,
-      Optional<String> otherwise) {
-    this(
-        id,
-        name,
-        concept,
-        rule,
-        onlyWhen,
-        tests,
-        referral,
-        steps,
-        prohibits,
-        until,
-        blind,
-        otherwise,
-        Map.of(),
-        Optional.empty(),
-        Optional.empty(),
-        List.of());
-  }
-
   /** The id of the case's own pathway, which is not a review. */
   public static final String OF_CASE = "";
 
@@ -115,7 +82,7 @@ public record ReviewType(
         rule,
         Optional.empty(),
         List.of(),
-        new Referral(rule, List.of(), Set.of(), List.of(), Optional.empty()),
+        new Referral(rule, List.of(), Set.of(), List.of(), Optional.empty(), List.of()),
         duties,
         List.of(),
         Optional.empty(),
@@ -300,16 +267,6 @@ public record ReviewType(
       by = List.copyOf(by);
       questions = List.copyOf(questions);
       warnings = List.copyOf(warnings);
-    }
-
-    /** Creates referral rules with no warnings. */
-    public Referral(
-        Rule rule,
-        List<Owner> by,
-        Set<String> facts,
-        List<PathwayQuestion> questions,
-        Optional<Rule> reasonRule) {
-      this(rule, by, facts, questions, reasonRule, List.of());
     }
 
     public List<ReferralWarning> warningsFor(Facts known) {

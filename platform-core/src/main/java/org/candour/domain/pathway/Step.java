@@ -452,7 +452,13 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           .map(
               o ->
                   new DecisionOption(
-                      o.id(), o.label(), Optional.empty(), Optional.empty(), Set.of()))
+                      o.id(),
+                      o.label(),
+                      Optional.empty(),
+                      Optional.empty(),
+                      Set.of(),
+                      Optional.empty(),
+                      OutcomeEffect.none()))
           .toList();
     }
 

@@ -52,49 +52,19 @@ public record StepGuard(
     answered = List.copyOf(answered);
   }
 
-  /** Creates the guard of a step that every client must take. */
-  public StepGuard(
-      Optional<Criterion> onlyWhen,
-      List<After> after,
-      boolean evenWhenClosed,
-      List<After> either,
-      List<Separation> apart,
-      List<ReasonRequirement> reasons,
-      List<After> answered,
-      Optional<String> neededUntil) {
+  /** Creates a guard for a step that no longer applies once the review ends. */
+  public StepGuard(Optional<Criterion> onlyWhen, List<After> after) {
     this(
         onlyWhen,
         after,
-        evenWhenClosed,
-        either,
-        apart,
-        reasons,
-        answered,
-        neededUntil,
+        false,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
         StepItems.NONE,
         false);
-  }
-
-  /** Creates the guard of a step that no decision overtakes. */
-  public StepGuard(
-      Optional<Criterion> onlyWhen,
-      List<After> after,
-      boolean evenWhenClosed,
-      List<After> either,
-      List<Separation> apart,
-      List<ReasonRequirement> reasons,
-      List<After> answered) {
-    this(onlyWhen, after, evenWhenClosed, either, apart, reasons, answered, Optional.empty());
-  }
-
-  /** Creates a guard that requires all of these steps. */
-  public StepGuard(Optional<Criterion> onlyWhen, List<After> after, boolean evenWhenClosed) {
-    this(onlyWhen, after, evenWhenClosed, List.of(), List.of(), List.of(), List.of());
-  }
-
-  /** Creates a guard for a step that no longer applies once the review ends. */
-  public StepGuard(Optional<Criterion> onlyWhen, List<After> after) {
-    this(onlyWhen, after, false);
   }
 
   /**

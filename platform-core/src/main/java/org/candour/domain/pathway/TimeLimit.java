@@ -45,11 +45,6 @@ public record TimeLimit(
       by = List.copyOf(by);
     }
 
-    /** Creates an authority with no limit on the number of extensions. */
-    public Extension(Rule rule, List<Owner> by, Optional<Limit> upTo, Optional<Extension> beyond) {
-      this(rule, by, upTo, beyond, Optional.empty());
-    }
-
     /**
      * Returns the authorities available after this many extensions. If only a count is set, the
      * next authority becomes available once the previous one has used it up.
@@ -65,7 +60,7 @@ public record TimeLimit(
 
     /** Creates an authority with no limits. */
     public Extension(Rule rule, List<Owner> by) {
-      this(rule, by, Optional.empty(), Optional.empty());
+      this(rule, by, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Returns its maximum. An authority without one cannot give more than the next could. */

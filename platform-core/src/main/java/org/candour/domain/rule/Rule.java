@@ -21,20 +21,9 @@ public record Rule(
     boolean national,
     Optional<String> departure) {
 
-  /** Creates a local rule. */
-  public Rule(
-      RuleId id,
-      String text,
-      Enforcement level,
-      Citation cites,
-      Optional<String> assumed,
-      Optional<OverrideAuthority> setAside) {
-    this(id, text, level, cites, assumed, setAside, false, Optional.empty());
-  }
-
   /** Creates a rule with no restriction on who may override it. */
   public Rule(RuleId id, String text, Enforcement level, Citation cites, Optional<String> assumed) {
-    this(id, text, level, cites, assumed, Optional.empty());
+    this(id, text, level, cites, assumed, Optional.empty(), false, Optional.empty());
   }
 
   /** Returns a copy with another rule's level, which the same people may override. */

@@ -76,14 +76,9 @@ public record BodyFile(
       excluded = Set.copyOf(excluded);
     }
 
-    /** Creates a summary with no conflicts of interest. */
-    public CaseSummary(Facts facts, Map<String, Integer> versions, Map<String, String> types) {
-      this(facts, versions, types, Set.of(), person -> false, Map.of());
-    }
-
     /** Creates a summary without review types. */
     public CaseSummary(Facts facts, Map<String, Integer> versions) {
-      this(facts, versions, Map.of());
+      this(facts, versions, Map.of(), Set.of(), person -> false, Map.of());
     }
 
     /** Returns the summary of a case for which no data is available. */

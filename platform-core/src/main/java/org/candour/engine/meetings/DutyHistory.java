@@ -50,18 +50,9 @@ public record DutyHistory(
     live = List.copyOf(live);
   }
 
-  /** Creates a complete history. */
-  public DutyHistory(
-      Map<String, List<Held>> meetings,
-      Map<String, List<Occurrences.Time>> done,
-      List<Occurrence> occasions,
-      List<Live> live) {
-    this(meetings, done, occasions, live, Optional.empty());
-  }
-
   /** Returns an empty history. */
   public static DutyHistory none() {
-    return new DutyHistory(Map.of(), Map.of(), List.of(), List.of());
+    return new DutyHistory(Map.of(), Map.of(), List.of(), List.of(), Optional.empty());
   }
 
   /** Returns a copy in which a duty was also carried out at these times. */
@@ -111,7 +102,7 @@ public record DutyHistory(
                     dutyDone.coveredUntil().orElse(known.happened().day())));
       }
     }
-    return new DutyHistory(Map.of(body, held), done, List.of(), List.of());
+    return new DutyHistory(Map.of(body, held), done, List.of(), List.of(), Optional.empty());
   }
 
   private static Set<String> attended(Journal journal) {

@@ -65,7 +65,8 @@ public record RecurringObligationCalculator(
         history.done().getOrDefault(duty.id(), List.of()),
         history.occasions(),
         history.live(),
-        Occurrences.Labels.DUTY);
+        Occurrences.Labels.DUTY,
+        LocalDate.MIN);
   }
 
   private List<RecurringObligation> of(RecurringDuty duty, LocalDate inForce) {

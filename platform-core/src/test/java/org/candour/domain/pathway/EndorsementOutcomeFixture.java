@@ -12,6 +12,6 @@ public final class EndorsementOutcomeFixture {
   public static EndorsementOutcome of(
       String id, String label, Effect effect, OutcomeEffect outcomeEffect, Set<String> rulesOut) {
     return new EndorsementOutcome(
-        id, label, effect, outcomeEffect, rulesOut, Optional.empty(), false);
+        id, label, effect, outcomeEffect, rulesOut, Optional.empty(), false, false);
   }
 }

@@ -33,6 +33,10 @@ public final class ReviewTypeFixture {
         List.of(),
         Optional.empty(),
         Map.of(),
-        Optional.empty());
+        Optional.empty(),
+        Map.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
   }
 }

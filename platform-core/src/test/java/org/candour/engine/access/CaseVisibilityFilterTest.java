@@ -69,7 +69,11 @@ public class CaseVisibilityFilterTest {
         List.of(),
         Optional.empty(),
         Map.of("council-view", Set.of("police-view"), "police-view", Set.of("council-view")),
-        Optional.empty());
+        Optional.empty(),
+        Map.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
   }
 
   private static Step view(String id, Owner owner) {

@@ -291,7 +291,8 @@ record ExampleActionRunner(ExampleRun run, Example example) {
             agency,
             answer,
             withDefaultAnswers(step, answer.orElse(""), doCommand.answers()),
-            author(step));
+            author(step),
+            Optional.empty());
     if (step instanceof Step.Obligation duty && duty.appoints().isPresent()) {
       return CommissionActions.appointByDefault(this, action, duty, done);
     }

@@ -290,7 +290,7 @@ final class ExampleRun {
 
   /** Returns the history of standing duties, including what the case itself shows. */
   DutyHistory dutyHistory() {
-    DutyHistory all = new DutyHistory(held, fulfilled, occurrences, List.of());
+    DutyHistory all = new DutyHistory(held, fulfilled, occurrences, List.of(), Optional.empty());
     return isCaseOpened() ? all.withCases(framework, List.of(status())) : all;
   }
 

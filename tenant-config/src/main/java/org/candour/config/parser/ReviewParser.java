@@ -55,7 +55,8 @@ public final class ReviewParser {
             .map(n -> YamlSection.read(n, context.frameworkErrors(), this::referral))
             .map(referral -> matter.map(type -> matters.opening(referral, type)).orElse(referral))
             .orElse(
-                new ReviewType.Referral(rule, List.of(), Set.of(), List.of(), Optional.empty())),
+                new ReviewType.Referral(
+                    rule, List.of(), Set.of(), List.of(), Optional.empty(), List.of())),
         section.subsections("steps", step::step).values().stream()
             .map(parsed -> MandatoryCriteria.applyTo(parsed, tests))
             .toList(),

@@ -344,7 +344,14 @@ final class StepParser {
   private DecisionOption choice(YamlNode node) {
     if (node instanceof YamlNode.Text text) {
       String id = text.location().path().substring(text.location().path().lastIndexOf('.') + 1);
-      return new DecisionOption(id, text.text(), Optional.empty(), Optional.empty(), Set.of());
+      return new DecisionOption(
+          id,
+          text.text(),
+          Optional.empty(),
+          Optional.empty(),
+          Set.of(),
+          Optional.empty(),
+          OutcomeEffect.none());
     }
     return YamlSection.read(
         node,

@@ -165,7 +165,8 @@ record ReturnCommandHandler(
                     Optional.of(at.agency()),
                     sendReturn.answer(),
                     sendReturn.answers(),
-                    new ReturnApproval(context, opened, at).writer())));
+                    new ReturnApproval(context, opened, at).writer(),
+                    Optional.empty())));
     if (!selfContained || duty.agreedFirst()) {
       context
           .tx()

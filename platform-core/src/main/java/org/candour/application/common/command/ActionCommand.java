@@ -56,19 +56,10 @@ public sealed interface ActionCommand extends CaseCommand {
         LocalDate by,
         Optional<String> measure,
         Optional<String> type) {
-      /** Creates an action of the default type. */
-      public Agreed(
-          String what,
-          String agency,
-          Optional<PersonId> person,
-          LocalDate by,
-          Optional<String> measure) {
-        this(what, agency, person, by, measure, Optional.empty());
-      }
 
       /** Creates an action without a measure. */
       public Agreed(String what, String agency, Optional<PersonId> person, LocalDate by) {
-        this(what, agency, person, by, Optional.empty());
+        this(what, agency, person, by, Optional.empty(), Optional.empty());
       }
     }
   }

@@ -65,11 +65,6 @@ public sealed interface AgendaCommand extends MeetingCommand {
       answers = answers == null ? Map.of() : answers;
     }
 
-    /** Creates a disagreement in which nothing was proposed. */
-    public DisagreeOnItem(String item, String reason, List<Vote> votes) {
-      this(item, reason, votes, Optional.empty(), Map.of());
-    }
-
     @Override
     public boolean requiresVersionCheck() {
       return true;

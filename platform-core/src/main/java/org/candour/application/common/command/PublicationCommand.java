@@ -40,19 +40,6 @@ public sealed interface PublicationCommand extends Command {
       themes = Objects.requireNonNullElse(themes, List.of());
       otherNames = Objects.requireNonNullElse(otherNames, "");
     }
-
-    /** Chooses content that has no themes. */
-    public PrepareRelease(
-        String review,
-        String step,
-        Optional<String> answer,
-        List<Long> files,
-        String title,
-        String summary,
-        String reviewer,
-        String editionNote) {
-      this(review, step, answer, files, title, summary, reviewer, editionNote, List.of(), "");
-    }
   }
 
   /**

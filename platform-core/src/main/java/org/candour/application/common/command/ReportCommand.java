@@ -40,16 +40,7 @@ public sealed interface ReportCommand extends Command {
     }
 
     public SaveReportSection(String review, String section, Optional<String> text, long revision) {
-      this(review, section, text, revision, Map.of());
-    }
-
-    public SaveReportSection(
-        String review,
-        String section,
-        Optional<String> text,
-        long revision,
-        Map<String, String> answers) {
-      this(review, section, text, revision, answers, false);
+      this(review, section, text, revision, Map.of(), false);
     }
 
     public SaveReportSection(

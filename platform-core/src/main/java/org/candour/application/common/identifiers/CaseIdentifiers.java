@@ -57,25 +57,6 @@ public record CaseIdentifiers(
           "^((The|A|An|At|In|To|From|By|For|On|When|After|Before|And|But|Her|His|Their|Our|This|No"
               + "|Attended|Attends|Joined|Left|Started|Rang|Called|Visited) )+");
 
-  /** Creates the details of a case that has no restricted answer. */
-  public CaseIdentifiers(
-      Set<String> names,
-      Set<PartialDate> births,
-      Set<PartialDate> deaths,
-      Set<String> addresses,
-      Set<String> schools,
-      Set<String> references) {
-    this(
-        names,
-        births,
-        deaths,
-        addresses,
-        schools,
-        references,
-        new LinkedHashSet<>(),
-        RestrictedWords.NONE);
-  }
-
   /** Returns the same details with these restricted sentences. */
   public CaseIdentifiers restricting(RestrictedWords words) {
     return new CaseIdentifiers(
@@ -89,7 +70,9 @@ public record CaseIdentifiers(
         new LinkedHashSet<>(),
         new LinkedHashSet<>(),
         new LinkedHashSet<>(),
-        new LinkedHashSet<>());
+        new LinkedHashSet<>(),
+        new LinkedHashSet<>(),
+        RestrictedWords.NONE);
   }
 
   /**

@@ -179,35 +179,6 @@ public final class ListRows {
       Optional<String> status,
       Optional<String> unassignedReason,
       Optional<Task> task) {
-    /** Creates a row that is not linked to a step of a case. */
-    public WorkRow(
-        String reference,
-        String title,
-        String stepName,
-        String rule,
-        String responsiblePartyName,
-        Instant dueBefore,
-        boolean overdue,
-        boolean mine,
-        Optional<Outside> outside,
-        Optional<String> closed,
-        Optional<String> status,
-        Optional<String> nobody) {
-      this(
-          reference,
-          title,
-          stepName,
-          rule,
-          responsiblePartyName,
-          dueBefore,
-          overdue,
-          mine,
-          outside,
-          closed,
-          status,
-          nobody,
-          Optional.empty());
-    }
 
     /** Creates a row for a deadline in a case. */
     public WorkRow(
@@ -228,6 +199,7 @@ public final class ListRows {
           dueBefore,
           overdue,
           mine,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),

@@ -36,30 +36,6 @@ public record Caller(
     PrimaryRole role,
     boolean scrutinises) {
 
-  /** Creates a caller who has the scrutiny pages only if they are a scrutineer. */
-  public Caller(
-      TenantUser user,
-      String name,
-      List<String> capacities,
-      Set<String> agencies,
-      boolean inBusinessUnit,
-      boolean scrutineer,
-      Framework framework,
-      boolean closed,
-      PrimaryRole role) {
-    this(
-        user,
-        name,
-        capacities,
-        agencies,
-        inBusinessUnit,
-        scrutineer,
-        framework,
-        closed,
-        role,
-        scrutineer);
-  }
-
   /** The refusal for any write to a closed partnership. */
   public static final Reason CLOSED =
       Reason.authority(
@@ -86,7 +62,8 @@ public record Caller(
         scrutineer,
         framework,
         false,
-        roleOf(inBusinessUnit, scrutineer));
+        roleOf(inBusinessUnit, scrutineer),
+        scrutineer);
   }
 
   private static PrimaryRole roleOf(boolean inBusinessUnit, boolean scrutineer) {

@@ -19,19 +19,10 @@ public record PersonRow(
     Optional<String> telephone,
     Optional<CoverPeriod> cover,
     Optional<PersonId> account) {
-  /** Creates a person who has not changed account. */
-  public PersonRow(
-      PersonId person,
-      String name,
-      Optional<String> address,
-      Optional<String> telephone,
-      Optional<CoverPeriod> cover) {
-    this(person, name, address, telephone, cover, Optional.empty());
-  }
 
   /** Creates a person without a telephone number or cover. */
   public PersonRow(PersonId person, String name, Optional<String> address) {
-    this(person, name, address, Optional.empty(), Optional.empty());
+    this(person, name, address, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Creates a person without an email address. */

@@ -267,6 +267,7 @@ public record PublicMeetings(
         meeting.startsAt().day(),
         updated,
         false,
-        papers);
+        papers,
+        List.of());
   }
 }

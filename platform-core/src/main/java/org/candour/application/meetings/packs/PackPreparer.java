@@ -88,6 +88,7 @@ record PackPreparer(
             nextNumber(),
             request.person(),
             request.now(),
+            Optional.empty(),
             Optional.empty());
     if (draft.isPresent()) {
       repository.restart(request.partnership(), row);

@@ -24,17 +24,6 @@ public record PackRow(
     Instant made,
     Optional<ByteString> layout,
     Optional<Instant> sent) {
-  /** Creates a pack that has not been sent. */
-  public PackRow(
-      String id,
-      String subject,
-      String about,
-      int number,
-      PersonId person,
-      Instant made,
-      Optional<ByteString> laid) {
-    this(id, subject, about, number, person, made, laid, Optional.empty());
-  }
 
   /** Returns the keys of its parts in order, which are none while the pack is being built. */
   Stream<String> keys() {

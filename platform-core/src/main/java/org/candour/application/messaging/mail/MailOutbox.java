@@ -118,7 +118,9 @@ public class MailOutbox {
 
   /** Records a failed delivery. A transient failure is retried. */
   public void markFailed(RenderedMail mail, MailFailure failure) {
-    sending().markFailed(mail.partnership(), mail.id(), failure.code(), failure.permanent());
+    sending()
+        .markFailed(
+            mail.partnership(), mail.id(), failure.code(), failure.permanent(), Duration.ZERO);
   }
 
   private OutboxDelivery sending() {

@@ -56,17 +56,6 @@ public record OutboxDelivery(Store store, InstantSource clock) {
         });
   }
 
-  /**
-   * Records a failed delivery. A transient failure is retried for up to three days.
-   *
-   * @param permanent whether the failure is permanent
-   * @return the time of the next retry; empty if manual action is needed
-   */
-  public Optional<Instant> markFailed(
-      PartnershipId partnership, String id, String reason, boolean permanent) {
-    return markFailed(partnership, id, reason, permanent, Duration.ZERO);
-  }
-
   /** Records a failed delivery whose retry must wait at least this long. */
   public Optional<Instant> markFailed(
       PartnershipId partnership, String id, String reason, boolean permanent, Duration wait) {

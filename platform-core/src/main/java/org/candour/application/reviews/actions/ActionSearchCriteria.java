@@ -64,7 +64,12 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
   ActionFilter filter(LocalDate today) {
     ActionFilter all =
         new ActionFilter(
-            nonBlank(agency), nonBlank(type), ActionFilter.all().states(), Optional.empty(), false);
+            nonBlank(agency),
+            nonBlank(type),
+            ActionFilter.all().states(),
+            Optional.empty(),
+            false,
+            List.of());
     return switch (which) {
       case OPEN -> all.in(State::isOutstanding);
       case OVERDUE -> all.in(State::isOutstanding).before(today);

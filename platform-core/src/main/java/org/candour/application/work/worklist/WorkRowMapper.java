@@ -220,6 +220,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         Optional.of(new ListRows.Outside(body, duty.map(RecurringDuty::id))),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

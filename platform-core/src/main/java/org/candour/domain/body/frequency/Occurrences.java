@@ -31,16 +31,6 @@ public record Occurrences(
     live = List.copyOf(live);
   }
 
-  /** Creates occurrences that are due in the current period, whenever it began. */
-  public Occurrences(
-      LocalDate since,
-      List<Time> times,
-      List<Occurrence> occasions,
-      List<Live> live,
-      Labels words) {
-    this(since, times, occasions, live, words, LocalDate.MIN);
-  }
-
   /** Returns a day in the period that is due next: today, unless the first has yet to start. */
   LocalDate dueFrom(LocalDate today) {
     return today.isBefore(firstPeriod) ? firstPeriod : today;
@@ -55,10 +45,6 @@ public record Occurrences(
    */
   public record Time(LocalDate day, Optional<String> about, LocalDate countsOn) {
 
-    public Time(LocalDate day, Optional<String> about) {
-      this(day, about, day);
-    }
-
     /** Creates an occurrence that meets the calendar period of another day. */
     public static Time covering(LocalDate day, LocalDate countsOn) {
       return new Time(day, Optional.empty(), countsOn);
@@ -66,7 +52,7 @@ public record Occurrences(
 
     /** Creates an occurrence that satisfies any occasion. */
     public static Time on(LocalDate day) {
-      return new Time(day, Optional.empty());
+      return new Time(day, Optional.empty(), day);
     }
 
     boolean satisfies(Occurrence occurrence) {

@@ -29,19 +29,9 @@ public record Poll(
     votes = List.copyOf(votes);
   }
 
-  /** Creates a poll with no case facts. */
-  public Poll(
-      List<Seat> seats,
-      List<Attendee> present,
-      List<Vote> votes,
-      Optional<PersonId> chair,
-      Optional<String> business) {
-    this(seats, present, votes, chair, business, Facts.none());
-  }
-
   /** Creates a poll on general business with no recorded chair. */
   public Poll(List<Seat> seats, List<Attendee> present, List<Vote> votes) {
-    this(seats, present, votes, Optional.empty(), Optional.empty());
+    this(seats, present, votes, Optional.empty(), Optional.empty(), Facts.none());
   }
 
   Poll withVotes(List<Vote> others) {

@@ -3,8 +3,10 @@ package org.candour.application.common.identifiers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import org.candour.domain.time.PartialDate;
+import org.candour.engine.assessment.RestrictedWords;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,7 +19,9 @@ class DistinctiveSearchTest {
               Set.of(),
               Set.of("14 Larch Road, Ashmere AS1 2BC"),
               Set.of("Millbrook School"),
-              Set.of("943 476 5919")));
+              Set.of("943 476 5919"),
+              new LinkedHashSet<>(),
+              RestrictedWords.NONE));
 
   @ParameterizedTest
   @ValueSource(

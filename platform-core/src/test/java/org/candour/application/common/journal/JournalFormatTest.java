@@ -204,7 +204,9 @@ class JournalFormatTest {
                   "Inspector",
                   new SeatTerms("Seat", Optional.of("police"), 1, true, true))),
           List.of(new Vote(MO, "seat", Ballot.NO)),
-          1);
+          1,
+          Map.of(),
+          Set.of());
 
   private static final AttachedFile FILE =
       new AttachedFile("f1", "application/pdf", 312, "00ff", Optional.of(4L));
@@ -364,7 +366,12 @@ class JournalFormatTest {
         new ReviewEvent.ReviewSetAside("review-1", Optional.of("review-2"), ANSWERS),
         new GoesByVersion(3, Set.of("review-1")),
         new FileEvent.FileAttached(
-            Optional.of("review-1"), Optional.of("returns"), Optional.of("police"), FILE, ANSWERS),
+            Optional.of("review-1"),
+            Optional.of("returns"),
+            Optional.of("police"),
+            FILE,
+            ANSWERS,
+            Optional.empty()),
         new MeetingEvent.MeetingFileAttached("m1", FILE, ANSWERS),
         new AgencyEvent.AgenciesAsked(
             "review-1",

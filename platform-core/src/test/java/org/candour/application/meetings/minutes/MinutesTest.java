@@ -319,7 +319,8 @@ class MinutesTest {
                         Optional.empty(),
                         Optional.of(
                             new CoverPeriod(
-                                new PersonId("inspector"), until.minusMonths(1), until)))));
+                                new PersonId("inspector"), until.minusMonths(1), until)),
+                        Optional.empty())));
     assertThat(held.seenBy("manager").chairs().get(0).awayUntil()).contains(until);
     done(held.by("manager", toMember));
     assertEquals(State.CONFIRMED, done(held.answers("inspector", true, "")).state());

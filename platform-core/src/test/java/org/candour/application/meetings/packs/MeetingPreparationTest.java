@@ -35,6 +35,7 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.DocumentRules;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -180,7 +181,10 @@ class MeetingPreparationTest {
             Set.of(),
             Optional.empty(),
             Optional.empty(),
-            Optional.of(Prefill.REFERRAL_IN_PACK));
+            Optional.of(Prefill.REFERRAL_IN_PACK),
+            false,
+            DocumentRules.NONE,
+            Optional.empty());
     Fixture at = new Fixture(db, Northshire.preparingMeetings(List.of(question)));
     done(at.record("request"));
     assertThat(at.packs.dispatch(at.manager, at.meeting).orElseThrow().openQuestions()).isEmpty();

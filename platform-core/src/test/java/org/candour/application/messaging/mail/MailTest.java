@@ -267,6 +267,7 @@ class MailTest {
                         "Grace Adeyemi",
                         Optional.empty(),
                         Optional.of("01632 960 001"),
+                        Optional.empty(),
                         Optional.empty())));
     List<RenderedMail> asked = sent(panel, minutes(3));
     assertEquals(List.of(REQUEST), lines(asked));
@@ -317,7 +318,8 @@ class MailTest {
             "officer",
             Optional.empty(),
             Optional.empty(),
-            Optional.of(new CoverPeriod(new PersonId(by), today, today)));
+            Optional.of(new CoverPeriod(new PersonId(by), today, today)),
+            Optional.empty());
     db.run(tx -> tx.appointments().upsertPerson(db.here(), away));
     String reference = referred(panel, NOW);
     panel.onCase(

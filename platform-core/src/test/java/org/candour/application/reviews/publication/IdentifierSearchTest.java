@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.CaseScenario;
+import org.candour.engine.assessment.RestrictedWords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +56,9 @@ class IdentifierSearchTest {
               Set.of(PartialDate.of(LocalDate.of(2026, 2, 23))),
               Set.of("Flat 2, 14 Alder Road, Northtown, NT4 7QX", "12 Highfields, Northtown"),
               Set.of("Millbrook Primary School", "St Anne’s Academy", "Primary School"),
-              Set.of("NS-2026-0007", "9434765919")));
+              Set.of("NS-2026-0007", "9434765919"),
+              new LinkedHashSet<>(),
+              RestrictedWords.NONE));
 
   /** Each is planted in every place. */
   private static final Map<String, IdentifierKind> DETAILS =

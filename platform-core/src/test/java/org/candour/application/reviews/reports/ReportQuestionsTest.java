@@ -171,7 +171,8 @@ class ReportQuestionsTest {
             SECTION,
             Optional.of(section.text()),
             section.revision(),
-            Map.of(question, text)));
+            Map.of(question, text),
+            false));
   }
 
   private String paper() {

@@ -551,7 +551,8 @@ class ReportServiceTest {
                         Optional.of("director@example.org"),
                         Optional.empty(),
                         Optional.of(
-                            new CoverPeriod(new PersonId("nurse"), until.minusMonths(1), until)))));
+                            new CoverPeriod(new PersonId("nurse"), until.minusMonths(1), until)),
+                        Optional.empty())));
     db.run(
         tx ->
             tx.appointments()

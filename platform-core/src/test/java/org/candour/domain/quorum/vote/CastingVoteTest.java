@@ -45,7 +45,8 @@ class CastingVoteTest {
                 table.present(),
                 table.votes(),
                 chairs.map(Attendee::person),
-                Optional.of(business)));
+                Optional.of(business),
+                Facts.none()));
   }
 
   private VotingScenario casting(Attendee by, Ballot ballot) {
@@ -172,7 +173,8 @@ class CastingVoteTest {
                 table.present(),
                 table.votes(),
                 Optional.of(away.person()),
-                Optional.empty()));
+                Optional.empty(),
+                Facts.none()));
     assertEquals(State.NOT_CARRIED, verdict.state());
     assertTrue(verdict.message().endsWith("The chair is not in the room."));
   }

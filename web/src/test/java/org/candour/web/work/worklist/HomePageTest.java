@@ -67,7 +67,8 @@ class HomePageTest {
         role == PrimaryRole.SCRUTINEER,
         BASE.framework(),
         false,
-        role);
+        role,
+        role == PrimaryRole.SCRUTINEER);
   }
 
   private static HomeToday view(PrimaryRole role, LiveReviews reviews) {

@@ -83,6 +83,7 @@ class WorkPageTest {
         Optional.of(new ListRows.Outside("board", duty)),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

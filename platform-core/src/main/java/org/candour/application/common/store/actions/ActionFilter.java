@@ -30,15 +30,6 @@ public record ActionFilter(
     alternatives = List.copyOf(alternatives);
   }
 
-  public ActionFilter(
-      Optional<String> agency,
-      Optional<String> type,
-      Set<State> states,
-      Optional<LocalDate> before,
-      boolean onlyAssignedToCaller) {
-    this(agency, type, states, before, onlyAssignedToCaller, List.of());
-  }
-
   /** Returns a copy with these alternatives. */
   public ActionFilter or(List<ActionFilter> others) {
     return new ActionFilter(agency, type, states, before, onlyAssignedToCaller, others);
@@ -46,7 +37,12 @@ public record ActionFilter(
 
   public static ActionFilter all() {
     return new ActionFilter(
-        Optional.empty(), Optional.empty(), Set.of(State.values()), Optional.empty(), false);
+        Optional.empty(),
+        Optional.empty(),
+        Set.of(State.values()),
+        Optional.empty(),
+        false,
+        List.of());
   }
 
   /** Matches actions whose owner still has work to do. */

@@ -39,38 +39,6 @@ public record ReleaseRow(
     themes = List.copyOf(themes);
   }
 
-  /** Creates a release that has no themes. */
-  public ReleaseRow(
-      String id,
-      String subject,
-      ReleaseKind kind,
-      String title,
-      String summary,
-      String reviewer,
-      String editionNote,
-      String address,
-      int edition,
-      LocalDate date,
-      Instant updated,
-      boolean withdrawn,
-      List<PublicFile> files) {
-    this(
-        id,
-        subject,
-        kind,
-        title,
-        summary,
-        reviewer,
-        editionNote,
-        address,
-        edition,
-        date,
-        updated,
-        withdrawn,
-        files,
-        List.of());
-  }
-
   /**
    * A public copy of a file.
    *
@@ -83,6 +51,6 @@ public record ReleaseRow(
   /** Returns what remains after a withdrawal: no text and no files. */
   public ReleaseRow asWithdrawn(Instant now) {
     return new ReleaseRow(
-        id, subject, kind, "", "", "", "", "", edition, date, now, true, List.of());
+        id, subject, kind, "", "", "", "", "", edition, date, now, true, List.of(), List.of());
   }
 }
