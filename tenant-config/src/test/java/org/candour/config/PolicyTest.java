@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.body.ChairNotSet;
 import org.candour.domain.body.Seat;
@@ -179,8 +180,12 @@ class PolicyTest {
     @Test
     void changes_its_chair_when_a_serious_case_review_is_likely() {
       var chair = body(framework, "learning-and-improvement-panel").body().chair();
-      assertEquals(Optional.of("service-director"), chair.post(likely(true)));
-      assertEquals(Optional.of("head-of-safeguarding"), chair.post(likely(false)));
+      assertEquals(
+          Set.of("service-director"),
+          chair.chair(likely(true), framework.inForceFrom(), framework.register()).posts());
+      assertEquals(
+          Set.of("head-of-safeguarding"),
+          chair.chair(likely(false), framework.inForceFrom(), framework.register()).posts());
     }
 
     private Facts likely(boolean yes) {

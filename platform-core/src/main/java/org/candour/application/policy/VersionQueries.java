@@ -61,10 +61,6 @@ record VersionQueries(
     return List.copyOf(all);
   }
 
-  Optional<VersionView> find(int version) {
-    return all().stream().filter(versionView -> versionView.version() == version).findFirst();
-  }
-
   /** Builds the view of a version that was submitted but not published. */
   private VersionView view(ProposedVersion proposedVersion) {
     Optional<DraftRow> draft = proposedVersion.isPending() ? queries.sent() : Optional.empty();

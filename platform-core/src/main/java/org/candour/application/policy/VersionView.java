@@ -61,11 +61,6 @@ public record VersionView(
       this.text = text;
     }
 
-    /** Returns whether the version is, was or will be in force. */
-    public boolean isPublished() {
-      return this == SCHEDULED || this == IN_FORCE || this == REPLACED;
-    }
-
     public String label() {
       return text;
     }

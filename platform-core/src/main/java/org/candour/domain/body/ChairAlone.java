@@ -27,11 +27,6 @@ public record ChairAlone(ChairRule chair) implements ChairRule {
   }
 
   @Override
-  public Optional<String> post(Facts facts) {
-    return chair.post(facts);
-  }
-
-  @Override
   public RuleDescription describe(Register register, Vocabulary vocabulary) {
     RuleDescription ruleDescription = chair.describe(register, vocabulary);
     List<RuleDescription> ruleDescriptions = new ArrayList<>(ruleDescription.parts());

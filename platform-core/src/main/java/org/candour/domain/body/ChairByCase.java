@@ -86,12 +86,6 @@ public record ChairByCase(List<Line> lines, String otherwise) implements ChairRu
   }
 
   @Override
-  public Optional<String> post(Facts facts) {
-    Set<String> possible = possiblePosts(facts);
-    return possible.size() == 1 ? possible.stream().findFirst() : Optional.empty();
-  }
-
-  @Override
   public RuleDescription describe(Register register, Vocabulary vocabulary) {
     List<RuleDescription> ruleDescriptions = new ArrayList<>();
     lines.forEach(line -> ruleDescriptions.add(describeLine(line, register, vocabulary)));

@@ -15,11 +15,6 @@ public record ChairMember(Seat seat) implements ChairRule {
   }
 
   @Override
-  public Optional<String> post(Facts facts) {
-    return Optional.empty();
-  }
-
-  @Override
   public RuleDescription describe(Register register, Vocabulary vocabulary) {
     return RuleDescription.of(Sentence.capitalise(name()) + " chairs.");
   }

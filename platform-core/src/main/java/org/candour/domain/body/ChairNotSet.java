@@ -16,11 +16,6 @@ public record ChairNotSet() implements ChairRule {
   }
 
   @Override
-  public Optional<String> post(Facts facts) {
-    return Optional.empty();
-  }
-
-  @Override
   public RuleDescription describe(Register register, Vocabulary vocabulary) {
     return RuleDescription.of("The chair is not set in the policy. Anyone present can chair.");
   }

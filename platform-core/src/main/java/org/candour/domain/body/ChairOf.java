@@ -1,7 +1,6 @@
 package org.candour.domain.body;
 
 import java.time.LocalDate;
-import java.util.Optional;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Vocabulary;
 import org.candour.domain.rule.RuleDescription;
@@ -15,11 +14,6 @@ public record ChairOf(String agency) implements ChairRule {
     return Chair.of(
         ChairTurn.ofAgency(agency),
         "The chair is a member from " + register.agencyName(agency) + ".");
-  }
-
-  @Override
-  public Optional<String> post(Facts facts) {
-    return Optional.empty();
   }
 
   @Override

@@ -28,11 +28,6 @@ public record ChairOneOf(List<String> posts, Optional<ChairTerm> term) implement
   }
 
   @Override
-  public Optional<String> post(Facts facts) {
-    return posts.size() == 1 ? Optional.of(posts.get(0)) : Optional.empty();
-  }
-
-  @Override
   public RuleDescription describe(Register register, Vocabulary vocabulary) {
     return RuleDescription.of(
         "The chair is one of: "

@@ -19,11 +19,6 @@ public record ChairPost(String post) implements ChairRule {
   }
 
   @Override
-  public Optional<String> post(Facts facts) {
-    return Optional.of(post);
-  }
-
-  @Override
   public RuleDescription describe(Register register, Vocabulary vocabulary) {
     return RuleDescription.of("The " + register.postName(post) + " chairs.");
   }

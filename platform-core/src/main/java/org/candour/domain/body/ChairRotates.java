@@ -102,11 +102,6 @@ public record ChairRotates(
   }
 
   @Override
-  public Optional<String> post(Facts facts) {
-    return Optional.empty();
-  }
-
-  @Override
   public RuleDescription describe(Register register, Vocabulary vocabulary) {
     List<RuleDescription> ruleDescriptions = new ArrayList<>();
     ruleDescriptions.add(RuleDescription.of("A turn lasts " + ChairTerm.describe(period) + "."));

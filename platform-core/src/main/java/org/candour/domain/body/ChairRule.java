@@ -38,9 +38,6 @@ public sealed interface ChairRule
   /** Describes the rule for readers of the policy. */
   RuleDescription describe(Register register, Vocabulary vocabulary);
 
-  /** Returns the post that must chair for the case, if there is exactly one. */
-  Optional<String> post(Facts facts);
-
   /** Returns the first day after this one on which the chair passes to another post, if it does. */
   default Optional<LocalDate> nextChangeOfPost(LocalDate day) {
     return Optional.empty();

@@ -34,11 +34,6 @@ public record ChairWithVice(ChairRule chair, ChairRule vice) implements ChairRul
   }
 
   @Override
-  public Optional<String> post(Facts facts) {
-    return chair.post(facts);
-  }
-
-  @Override
   public RuleDescription describe(Register register, Vocabulary vocabulary) {
     RuleDescription first = chair.describe(register, vocabulary);
     RuleDescription second = vice.describe(register, vocabulary);

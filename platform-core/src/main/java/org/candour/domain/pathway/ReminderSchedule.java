@@ -115,11 +115,6 @@ public record ReminderSchedule(Optional<Rule> rule, List<Reminder> reminders) {
         .orElse(0);
   }
 
-  /** Returns whether any reminder notifies people other than the task's owner. */
-  public boolean notifiesOthers() {
-    return reminders.stream().anyMatch(reminder -> !reminder.tells().isEmpty());
-  }
-
   /** Describes each reminder, in policy order. */
   public List<RuleDescription> descriptions() {
     return reminders.stream().map(Reminder::describe).toList();

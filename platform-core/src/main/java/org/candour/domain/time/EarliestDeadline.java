@@ -2,7 +2,6 @@ package org.candour.domain.time;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * One or more deadlines for the same task, of which the earliest applies. In a tie, the first
@@ -22,28 +21,5 @@ public record EarliestDeadline(List<DeadlineCalculation> calculations) {
     return calculations.stream()
         .min(Comparator.comparing(DeadlineCalculation::tooLateFrom))
         .orElseThrow();
-  }
-
-  /** Returns the remaining deadlines. */
-  public List<DeadlineCalculation> others() {
-    DeadlineCalculation governs = governing();
-    return calculations.stream()
-        .filter(deadlineCalculation -> !deadlineCalculation.equals(governs))
-        .toList();
-  }
-
-  /** Explains the deadline that applies and lists the others. */
-  public String explain() {
-    List<DeadlineCalculation> others = others();
-    if (others.isEmpty()) {
-      return governing().displayText();
-    }
-    return others.stream()
-        .map(DeadlineCalculation::displayText)
-        .collect(
-            Collectors.joining(
-                "; ",
-                governing().displayText() + ". This is the earliest deadline. Also applies: ",
-                ""));
   }
 }

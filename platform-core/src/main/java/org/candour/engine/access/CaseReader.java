@@ -45,10 +45,6 @@ final class CaseReader {
   private @Nullable Set<Long> sharedDocuments;
   private @Nullable Boolean handlesContacts;
 
-  CaseReader(CaseFile caseFile, Assessment assessment, PersonId person) {
-    this(caseFile, assessment, person, Optional.empty());
-  }
-
   CaseReader(
       CaseFile caseFile, Assessment assessment, PersonId person, Optional<AccessProfile> profile) {
     this.caseFile = caseFile;

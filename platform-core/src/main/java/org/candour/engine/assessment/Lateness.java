@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.BackwardLimit;
-import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.InclusiveLimit;
 import org.candour.domain.time.Limit;
@@ -68,7 +67,7 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
         : Optional.empty();
   }
 
-  /** A limit that office closures do not move also counts them as days elapsed and days late. */
+  /** A limit that office closures do not move also counts them as days late. */
   private static WorkingCalendar calendarFor(Limit limit, WorkingCalendar calendar) {
     return limit.equals(limit.skippingClosures()) ? calendar : calendar.withOfficeOpen();
   }
@@ -81,43 +80,6 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
         || (limit instanceof InclusiveLimit inclusiveLimit
             && countsWorkingDays(inclusiveLimit.of()))
         || (limit instanceof UntilTime untilTime && countsWorkingDays(untilTime.of()));
-  }
-
-  /**
-   * Describes progress in the unit of the limit, such as "Day 14 of 15 working days". Empty for a
-   * limit that counts hours, counts backwards or has not started.
-   *
-   * @param due the due date, including any extension
-   */
-  static Optional<String> dayOf(
-      DeadlineCalculation deadlineCalculation, LocalDate due, LocalDate today) {
-    Limit limit =
-        deadlineCalculation.limit() instanceof InclusiveLimit including
-            ? including.of()
-            : deadlineCalculation.limit();
-    boolean working = countsWorkingDays(limit);
-    WorkingCalendar calendar = calendarFor(limit, deadlineCalculation.calendar());
-    long left = between(today, due, working, calendar);
-    long all =
-        limit.skippingClosures() instanceof WorkingDays days
-                && due.equals(deadlineCalculation.day())
-            ? days.count()
-            : between(deadlineCalculation.anchor().day(), due, working, calendar);
-    if (limit.endsAtExactTime()
-        || limit instanceof BackwardLimit
-        || left > all
-        || today.isAfter(due)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "Day " + (all - left) + " of " + displayText(all, working ? "working day" : "day"));
-  }
-
-  private static long between(
-      LocalDate from, LocalDate until, boolean working, WorkingCalendar calendar) {
-    return working
-        ? workingDaysBetween(from, until, calendar)
-        : Math.max(0, ChronoUnit.DAYS.between(from, until));
   }
 
   private static long workingDaysBetween(

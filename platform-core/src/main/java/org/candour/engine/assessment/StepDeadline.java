@@ -352,15 +352,6 @@ public record StepDeadline(
                             .at(when)));
   }
 
-  /** Describes progress, such as "Day 14 of 15 working days". Empty if that does not apply. */
-  public Optional<String> dayOf(Instant now) {
-    return state != State.OPEN
-        ? Optional.empty()
-        : day()
-            .flatMap(
-                last -> calculation().flatMap(r -> Lateness.dayOf(r, last, LondonTime.dayOf(now))));
-  }
-
   /** Extensions run to the end of a day, so an extended limit no longer counts in hours. */
   private Optional<Limit> unit(DeadlineCalculation deadlineCalculation) {
     return Optional.of(deadlineCalculation.limit())

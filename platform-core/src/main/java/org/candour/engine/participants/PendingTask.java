@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
@@ -33,16 +32,6 @@ public record PendingTask(
   /** Returns the key that identifies the task while it is outstanding. */
   public String code() {
     return review + "/" + step + "/" + owner.code();
-  }
-
-  /** Returns whether a body decides it, and so at a meeting. */
-  public boolean atMeeting(Assessment assessment) {
-    return owner instanceof Owner.OfBody
-        && assessment
-            .review(review)
-            .flatMap(review -> review.step(step))
-            .map(step -> step.state() == State.WITH_LADDER || step.step() instanceof Step.Decision)
-            .orElse(false);
   }
 
   /** Returns the last day on which it is on time. */

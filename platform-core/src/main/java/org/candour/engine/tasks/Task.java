@@ -212,17 +212,6 @@ public record Task(
     return new Task(review, step, kind, owner, name, timing, other);
   }
 
-  Task due(Due date) {
-    return new Task(
-        review,
-        step,
-        kind,
-        owner,
-        name,
-        new Timing(timing.since(), timing.from(), Optional.of(date)),
-        rank);
-  }
-
   /** Returns a copy that arose no earlier than the day. */
   Task arisingOn(LocalDate day) {
     return day.isAfter(timing.since())

@@ -96,7 +96,7 @@ class ChairTest {
       Chair chair = chair(likely(false));
       assertEquals("The chair for this case is the Head of Safeguarding.", chair.message());
       assertEquals(Optional.empty(), chair.refusal(holding("council", "head")));
-      assertEquals(Optional.of("head"), rule.post(likely(false)));
+      assertEquals(Set.of("head"), chair.posts());
     }
 
     @Test
@@ -109,7 +109,6 @@ class ChairTest {
           chair.message());
       assertTrue(chair.allows(holding("council", "head")));
       assertFalse(chair.allows(holding("council", "administrator")));
-      assertEquals(Optional.empty(), rule.post(Facts.none()));
     }
   }
 
@@ -127,11 +126,6 @@ class ChairTest {
           "The chair is one of: Service Director, Head of Safeguarding and commander.",
           chair.message());
     }
-
-    @Test
-    void names_no_single_post() {
-      assertEquals(Optional.empty(), rule.post(Facts.none()));
-    }
   }
 
   @Nested
@@ -145,7 +139,7 @@ class ChairTest {
       assertTrue(chair.allows(holding("council", "head")));
       assertFalse(chair.allows(holding("council", "director")));
       assertEquals("The chair is the Head of Safeguarding.", chair.message());
-      assertEquals(Optional.of("head"), rule.post(Facts.none()));
+      assertEquals(Set.of("head"), chair.posts());
     }
   }
 
@@ -300,7 +294,7 @@ class ChairTest {
       assertEquals(
           "The chair is the Head of Safeguarding. No one else can chair in their absence.",
           chair(alone).message());
-      assertEquals(Optional.of("head"), alone.post(Facts.none()));
+      assertEquals(Set.of("head"), chair(alone).posts());
     }
   }
 

@@ -32,23 +32,6 @@ class EarliestDeadlineTest {
   }
 
   @Test
-  void shows_the_others_in_the_order_they_were_named() {
-    EarliestDeadline three = new EarliestDeadline(List.of(tuesday, tuesdayNoon, sameTuesday));
-
-    assertEquals(List.of(tuesday, sameTuesday), three.others());
-    assertEquals(
-        "3 March 2026 at midday: 24 hours after 2 March 2026 at midday. This is the"
-            + " earliest deadline. Also applies: 3 March 2026: 1 working day after 2 March 2026"
-            + " (counted as day 0); 3 March 2026: 1 day after 2 March 2026",
-        three.explain());
-  }
-
-  @Test
-  void of_one_is_that_one() {
-    assertEquals(tuesday.displayText(), new EarliestDeadline(List.of(tuesday)).explain());
-  }
-
-  @Test
   void of_none_is_refused() {
     assertThrows(IllegalArgumentException.class, () -> new EarliestDeadline(List.of()));
   }

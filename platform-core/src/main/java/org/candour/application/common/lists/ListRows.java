@@ -400,23 +400,11 @@ public final class ListRows {
    *
    * @param requests the access requests that await the business unit; empty for other users
    * @param toConfirm the meeting records that the user has not yet confirmed
-   * @param toApprove the policy version that awaits the user's approval
    */
   public record Work(
       Counts counts,
       Page<WorkRow> due,
       List<MeetingRow> meetings,
       List<RequestRow> requests,
-      List<ToConfirm> toConfirm,
-      Optional<Integer> toApprove) {
-    /** Creates a work list with no version to approve. */
-    public Work(
-        Counts counts,
-        Page<WorkRow> due,
-        List<MeetingRow> meetings,
-        List<RequestRow> requests,
-        List<ToConfirm> toConfirm) {
-      this(counts, due, meetings, requests, toConfirm, Optional.empty());
-    }
-  }
+      List<ToConfirm> toConfirm) {}
 }

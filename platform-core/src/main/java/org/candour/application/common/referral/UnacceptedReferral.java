@@ -35,11 +35,6 @@ import org.candour.engine.family.Family;
 public record UnacceptedReferral(
     PublicReferralRow row, PublicReferralRepository.Content content, CaseFile caseFile) {
 
-  /** Returns all that a partnership holds, without checking access. */
-  public static List<UnacceptedReferral> all(RequestContext request) {
-    return all(ReferralSource.of(request));
-  }
-
   public static List<UnacceptedReferral> all(ReferralSource in) {
     PublicReferralRepository referrals = in.tx().repository(PublicReferralRepository.class);
     return Stream.of(PublicReferralRow.State.WAITING, PublicReferralRow.State.DECLINED)

@@ -39,10 +39,6 @@ public record DueFilter(
         Optional.of(DueRow.AIM));
   }
 
-  public static DueFilter dueBefore(Instant before) {
-    return between(Optional.empty(), Optional.of(before));
-  }
-
   /** Returns a copy with this lower bound (inclusive). */
   public DueFilter since(Instant moment) {
     return new DueFilter(Optional.of(moment), before, responsibleParty, not);

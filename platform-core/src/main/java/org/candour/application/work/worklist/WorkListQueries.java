@@ -22,7 +22,6 @@ import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.ReviewProgressRow;
-import org.candour.application.policy.PolicyApprovers;
 import org.candour.application.work.search.SearchCandidates;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
@@ -120,8 +119,7 @@ public record WorkListQueries(RequestContext request) {
             .limit(5)
             .toList(),
         request.caller().inBusinessUnit() ? requests(to()) : List.of(),
-        new PendingConfirmationQuery(request).all(),
-        new PolicyApprovers(request).toApprove());
+        new PendingConfirmationQuery(request).all());
   }
 
   /** Returns the meeting records that count only once the caller confirms them. */

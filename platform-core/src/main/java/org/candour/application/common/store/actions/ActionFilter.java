@@ -50,10 +50,6 @@ public record ActionFilter(
     return all().in(State::isOpen);
   }
 
-  public static ActionFilter overdue(LocalDate today) {
-    return all().in(State::isOutstanding).before(today);
-  }
-
   public ActionFilter in(Predicate<State> condition) {
     return new ActionFilter(
         agency,
