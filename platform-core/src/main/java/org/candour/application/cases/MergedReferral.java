@@ -51,11 +51,7 @@ record MergedReferral(CaseFile caseFile, Facts facts, CaseReferral referral) {
     List<JournalEvent> events = new ArrayList<>();
     for (KnownEntry entry : entries) {
       if (entry.isActive() && isWithdrawn(entry.event(), warnings)) {
-        events.add(
-            new Corrected(
-                entry.sequence(),
-                Corrected.WITHDRAWN,
-                Map.of(Corrected.WITHDRAWN, new Value.YesNo(true))));
+        events.add(Corrected.withdrawalOf(entry.sequence()));
       }
     }
     long last = referral.sequence() + entries.size();

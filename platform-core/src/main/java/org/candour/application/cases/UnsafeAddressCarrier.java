@@ -16,7 +16,6 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.records.copies.SentReportProtector;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
@@ -112,11 +111,7 @@ public record UnsafeAddressCarrier(
               } else if (record != null
                   && isAmong(address, wereUnsafe)
                   && !isAmong(address, unsafe)) {
-                events.add(
-                    new Corrected(
-                        record,
-                        Corrected.WITHDRAWN,
-                        Map.of(Corrected.WITHDRAWN, new Value.YesNo(true))));
+                events.add(Corrected.withdrawalOf(record));
               }
             });
     return events;

@@ -15,7 +15,6 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AgendaEvent.ItemConcluded;
@@ -91,11 +90,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
       AttendanceCommand.CorrectAttendance correctAttendance,
       BodyFile bodyFile,
       PartnershipData.StoredJournal journal) {
-    JournalEvent withdrawn =
-        new Corrected(
-            correctAttendance.place(),
-            Corrected.WITHDRAWN,
-            Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)));
+    JournalEvent withdrawn = Corrected.withdrawalOf(correctAttendance.place());
     return updateCases(
         work.append(journal, work.accept(bodyFile, journal, withdrawn)), (item, settled) -> true);
   }

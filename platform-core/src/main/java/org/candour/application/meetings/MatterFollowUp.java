@@ -20,7 +20,6 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -146,13 +145,7 @@ public final class MatterFollowUp {
   }
 
   private static Optional<MeetingRow> nextMeeting(CommandContext context, String body) {
-    AccessScope scope =
-        AccessScope.of(
-            Engine.accessProfile(
-                context.request().data().history(),
-                context.request().data().appointments(),
-                context.request().person(),
-                context.request().now()));
+    AccessScope scope = AccessScope.of(context.request().accessProfile());
     return context
         .tx()
         .meetings()

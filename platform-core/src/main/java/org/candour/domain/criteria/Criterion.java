@@ -36,7 +36,9 @@ public sealed interface Criterion {
   Finding evaluateOne(Facts facts);
 
   /** Returns the ids of the facts that it reads. */
-  Stream<String> factIds();
+  default Stream<String> factIds() {
+    return subConditions().stream().flatMap(Criterion::factIds);
+  }
 
   /** Returns the steps whose outcome it depends on. */
   default Stream<String> steps() {
@@ -55,7 +57,7 @@ public sealed interface Criterion {
 
   /** Returns the age conditions within it. Each names a date-of-birth fact and a later date. */
   default Stream<AgeAt> ages() {
-    return Stream.empty();
+    return subConditions().stream().flatMap(Criterion::ages);
   }
 
   /**
@@ -86,16 +88,6 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Stream<String> factIds() {
-      return of.stream().flatMap(Criterion::factIds);
-    }
-
-    @Override
-    public Stream<AgeAt> ages() {
-      return of.stream().flatMap(Criterion::ages);
-    }
-
-    @Override
     public RuleDescription describe(Vocabulary vocabulary) {
       return CompoundCriterionFormatter.describe("all of these", of, vocabulary);
     }
@@ -116,16 +108,6 @@ public sealed interface Criterion {
     public Finding evaluateOne(Facts facts) {
       List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
       return new Finding("any of these", KleeneLogic.any(parts), parts);
-    }
-
-    @Override
-    public Stream<String> factIds() {
-      return of.stream().flatMap(Criterion::factIds);
-    }
-
-    @Override
-    public Stream<AgeAt> ages() {
-      return of.stream().flatMap(Criterion::ages);
     }
 
     @Override
@@ -152,16 +134,6 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Stream<String> factIds() {
-      return of.stream().flatMap(Criterion::factIds);
-    }
-
-    @Override
-    public Stream<AgeAt> ages() {
-      return of.stream().flatMap(Criterion::ages);
-    }
-
-    @Override
     public RuleDescription describe(Vocabulary vocabulary) {
       return CompoundCriterionFormatter.describe("none of these", of, vocabulary);
     }
@@ -183,16 +155,6 @@ public sealed interface Criterion {
       return found.answer() == Answer.NOT_KNOWN
           ? new Finding(found.says(), meanwhile, List.of())
           : found;
-    }
-
-    @Override
-    public Stream<String> factIds() {
-      return of.factIds();
-    }
-
-    @Override
-    public Stream<AgeAt> ages() {
-      return of.ages();
     }
 
     @Override
@@ -221,16 +183,6 @@ public sealed interface Criterion {
       List<Finding> parts = of.stream().map(c -> c.evaluate(facts)).toList();
       return new Finding(
           "at least " + atLeast + " of these", KleeneLogic.atLeast(atLeast, parts), parts);
-    }
-
-    @Override
-    public Stream<String> factIds() {
-      return of.stream().flatMap(Criterion::factIds);
-    }
-
-    @Override
-    public Stream<AgeAt> ages() {
-      return of.stream().flatMap(Criterion::ages);
     }
 
     @Override
@@ -372,11 +324,6 @@ public sealed interface Criterion {
     }
 
     @Override
-    public Stream<String> factIds() {
-      return Stream.empty();
-    }
-
-    @Override
     public Stream<RecordFigure> figures() {
       return Stream.concat(Stream.of(figure), other.stream());
     }
@@ -480,11 +427,6 @@ public sealed interface Criterion {
                       && (oneOf.isEmpty() || oneOf.contains(came.option())))
               : Answer.NOT_KNOWN;
       return new Finding(label, answer, List.of());
-    }
-
-    @Override
-    public Stream<String> factIds() {
-      return Stream.empty();
     }
 
     @Override

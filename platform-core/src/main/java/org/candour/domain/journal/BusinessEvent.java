@@ -40,11 +40,6 @@ public sealed interface BusinessEvent extends JournalEvent {
     return Optional.of(((MeetingPublished) this).meeting());
   }
 
-  /** Returns the text of an answer: empty if there is none, and "Erased" once it is erased. */
-  static String text(JournalEvent event, String key) {
-    return Optional.ofNullable(event.answers().get(key)).map(Value::displayText).orElse("");
-  }
-
   /** An event about an item at one meeting. */
   interface OfItem {
     String meeting();

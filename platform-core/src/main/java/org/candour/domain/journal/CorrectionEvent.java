@@ -24,6 +24,11 @@ public sealed interface CorrectionEvent extends JournalEvent {
     public Corrected {
       answers = Map.copyOf(answers);
     }
+
+    /** Returns the correction which states that an entry's event never happened. */
+    public static Corrected withdrawalOf(long place) {
+      return new Corrected(place, WITHDRAWN, Map.of(WITHDRAWN, new Value.YesNo(true)));
+    }
   }
 
   /**

@@ -62,6 +62,17 @@ public sealed interface JournalEvent
     return Map.of();
   }
 
+  /** Returns a text answer, or an empty string if it is missing or erased. */
+  default String textOf(String key) {
+    Value value = answers().get(key);
+    return value != null && value.open() instanceof Value.Text text ? text.text() : "";
+  }
+
+  /** Returns an answer for display: empty if it is missing, and "Erased" once it is erased. */
+  default String displayTextOf(String key) {
+    return Optional.ofNullable(answers().get(key)).map(Value::displayText).orElse("");
+  }
+
   /** Returns a copy with these answers. Used to extract and restore personal values. */
   default JournalEvent withAnswers(Map<String, Value> answers) {
     return EventCopier.withAnswers(this, answers);

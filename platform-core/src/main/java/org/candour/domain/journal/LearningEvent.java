@@ -37,13 +37,6 @@ public sealed interface LearningEvent extends JournalEvent {
         || this instanceof LearningShared;
   }
 
-  /** Returns one of its texts, or an empty string if that is missing or erased. */
-  default String text(String key) {
-    return answers().getOrDefault(key, new Value.Nil()).open() instanceof Value.Text text
-        ? text.text()
-        : "";
-  }
-
   /**
    * A finding was recorded.
    *

@@ -26,7 +26,9 @@ public sealed interface Owner {
   String name();
 
   /** Returns the name as used in a sentence, such as "the Chief Nurse". */
-  String displayText();
+  default String displayText() {
+    return name();
+  }
 
   private static String withArticle(String name) {
     return name.startsWith("the ") ? name : "the " + name;
@@ -67,10 +69,6 @@ public sealed interface Owner {
 
   /** All staff of agencies with this tag. */
   record AgencyTagged(String tag, String name) implements Owner {
-    @Override
-    public String displayText() {
-      return name;
-    }
 
     @Override
     public String code() {
@@ -86,10 +84,6 @@ public sealed interface Owner {
 
   /** All staff of one agency. */
   record OfAgency(String agency, String name) implements Owner {
-    @Override
-    public String displayText() {
-      return name;
-    }
 
     @Override
     public String code() {
@@ -148,10 +142,6 @@ public sealed interface Owner {
 
   /** The chair of a body, as determined by its chair rule for this case. */
   record ChairOf(String body, String name) implements Owner {
-    @Override
-    public String displayText() {
-      return name;
-    }
 
     @Override
     public String code() {
@@ -204,11 +194,6 @@ public sealed interface Owner {
     }
 
     @Override
-    public String displayText() {
-      return name;
-    }
-
-    @Override
     public String code() {
       return "involved";
     }
@@ -239,11 +224,6 @@ public sealed interface Owner {
           .map(Agency::id)
           .forEach(asked::add);
       return asked;
-    }
-
-    @Override
-    public String displayText() {
-      return name;
     }
 
     @Override
@@ -293,10 +273,6 @@ public sealed interface Owner {
 
   /** The referrer of the case, who can be notified but owes nothing. */
   record WhoeverReferred(String name) implements Owner {
-    @Override
-    public String displayText() {
-      return name;
-    }
 
     @Override
     public String code() {
@@ -318,11 +294,6 @@ public sealed interface Owner {
   record Outside(String name, boolean nationalPanel) implements Owner {
     public Outside(String name) {
       this(name, false);
-    }
-
-    @Override
-    public String displayText() {
-      return name;
     }
 
     @Override

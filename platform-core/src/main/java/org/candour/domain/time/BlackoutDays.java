@@ -23,7 +23,13 @@ public sealed interface BlackoutDays
   boolean holds(LocalDate day);
 
   /** Returns the first permitted day on or after this one. */
-  LocalDate firstAllowedFrom(LocalDate day);
+  default LocalDate firstAllowedFrom(LocalDate day) {
+    LocalDate found = day;
+    while (holds(found)) {
+      found = found.plusDays(1);
+    }
+    return found;
+  }
 
   String displayText();
 
@@ -129,15 +135,6 @@ public sealed interface BlackoutDays
     }
 
     @Override
-    public LocalDate firstAllowedFrom(LocalDate day) {
-      LocalDate found = day;
-      while (holds(found)) {
-        found = found.plusDays(1);
-      }
-      return found;
-    }
-
-    @Override
     public String displayText() {
       return describeDays(days);
     }
@@ -167,15 +164,6 @@ public sealed interface BlackoutDays
       boolean begun = !monthDay.isBefore(first);
       boolean open = !monthDay.isAfter(last);
       return first.isAfter(last) ? begun || open : begun && open;
-    }
-
-    @Override
-    public LocalDate firstAllowedFrom(LocalDate day) {
-      LocalDate found = day;
-      while (holds(found)) {
-        found = found.plusDays(1);
-      }
-      return found;
     }
 
     @Override

@@ -213,7 +213,7 @@ record LearningValidator(
           "list",
           "A course can have no more than " + Course.MAX_PARTICIPANTS + " participants.");
       refuseUnless(
-          TextInput.length(event.text(LearningEvent.PARTICIPANT)) <= MAX_LINE_LENGTH,
+          TextInput.length(event.textOf(LearningEvent.PARTICIPANT)) <= MAX_LINE_LENGTH,
           "list",
           "A name must be " + MAX_LINE_LENGTH + " characters or fewer.");
     } else if (event instanceof LearningEvent.SurveySent sent) {
@@ -230,9 +230,9 @@ record LearningValidator(
   }
 
   private void requireText(LearningEvent event, String key, String ifMissing, int longest) {
-    refuseUnless(!event.text(key).isBlank(), key, ifMissing);
+    refuseUnless(!event.textOf(key).isBlank(), key, ifMissing);
     refuseUnless(
-        TextInput.length(event.text(key)) <= longest,
+        TextInput.length(event.textOf(key)) <= longest,
         key,
         String.format(Locale.UK, "The text must be %,d characters or fewer.", longest));
   }

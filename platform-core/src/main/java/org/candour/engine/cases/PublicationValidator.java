@@ -163,8 +163,7 @@ record PublicationValidator(
         PublicationEvent.EDITION_NOTE,
         "What has changed",
         !target.status().editions().isEmpty());
-    if (target.rules().namesReviewer()
-        && ReleaseDraft.text(draft, PublicationEvent.REVIEWER).isBlank()) {
+    if (target.rules().namesReviewer() && draft.textOf(PublicationEvent.REVIEWER).isBlank()) {
       result.addViolation(
           Reason.of(duty.rule(), PublicationEvent.REVIEWER, "Enter the name of the reviewer."));
     }
@@ -182,7 +181,7 @@ record PublicationValidator(
   }
 
   private void requireLine(JournalEvent event, String key, String label, boolean required) {
-    String text = ReleaseDraft.text(event, key);
+    String text = event.textOf(key);
     if (required && text.isBlank()) {
       result.addViolation(Reason.input(key, "Enter an answer to “" + label + "”."));
     }
@@ -246,7 +245,7 @@ record PublicationValidator(
       result.addViolation(
           Reason.integrity("draft", "A second person must confirm this publication first."));
     }
-    String address = ReleaseDraft.text(event, PublicationEvent.ADDRESS);
+    String address = event.textOf(PublicationEvent.ADDRESS);
     if (target.rules().toEveryAgency()) {
       if (event.hosted() || !address.isEmpty()) {
         result.addViolation(

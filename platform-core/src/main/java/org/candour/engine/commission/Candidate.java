@@ -68,7 +68,7 @@ public record Candidate(long sequence, CandidateRecorded recorded) {
   }
 
   public String name() {
-    return Commission.text(recorded, CommissionEvent.NAME);
+    return recorded.displayTextOf(CommissionEvent.NAME);
   }
 
   public boolean isErased() {
@@ -77,12 +77,12 @@ public record Candidate(long sequence, CandidateRecorded recorded) {
   }
 
   public Optional<String> address() {
-    return Optional.of(Commission.text(recorded, CommissionEvent.ADDRESS))
+    return Optional.of(recorded.displayTextOf(CommissionEvent.ADDRESS))
         .filter(address -> !address.isEmpty());
   }
 
   public String notes() {
-    return Commission.text(recorded, CommissionEvent.NOTES);
+    return recorded.displayTextOf(CommissionEvent.NOTES);
   }
 
   public Value.Money quote() {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.body.appointment.HoldsReviewRole;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CommissionEvent.CandidateRecorded;
 import org.candour.domain.journal.CommissionEvent.CostRecorded;
@@ -15,7 +14,6 @@ import org.candour.domain.journal.CommissionEvent.ReviewerRemoved;
 import org.candour.domain.journal.CommissionEvent.ReviewerReplied;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -50,11 +48,11 @@ public record Commission(
     }
 
     public String whyChosen() {
-      return text(appointed, CommissionEvent.REASON);
+      return appointed.displayTextOf(CommissionEvent.REASON);
     }
 
     public String whyEnded() {
-      return removal.map(entry -> text(entry.event(), CommissionEvent.REASON)).orElse("");
+      return removal.map(entry -> entry.event().displayTextOf(CommissionEvent.REASON)).orElse("");
     }
   }
 
@@ -65,7 +63,7 @@ public record Commission(
           entry.sequence(),
           entry.happened().day(),
           entry.entry().metadata().by().person(),
-          Commission.text(entry.event(), CommissionEvent.MESSAGE));
+          entry.event().displayTextOf(CommissionEvent.MESSAGE));
     }
   }
 
@@ -129,10 +127,6 @@ public record Commission(
             entry -> entry.event() instanceof ReviewerReplied reply && reply.request() == request)
         .findFirst()
         .map(Message::of);
-  }
-
-  static String text(JournalEvent event, String key) {
-    return Optional.ofNullable(event.answers().get(key)).map(Value::displayText).orElse("");
   }
 
   public Optional<Candidate> candidate(long sequence) {

@@ -17,7 +17,7 @@ public record Costs(List<Line> lines) {
   /** One amount, with the sequence number of its entry. */
   public record Line(long sequence, LocalDate day, CostRecorded cost) {
     public String description() {
-      return Commission.text(cost, CommissionEvent.DESCRIPTION);
+      return cost.displayTextOf(CommissionEvent.DESCRIPTION);
     }
   }
 

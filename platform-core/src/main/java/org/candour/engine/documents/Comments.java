@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.KnownEntry;
 
@@ -22,7 +20,7 @@ public record Comments(String review, String document, List<KnownEntry> entries)
   /** One circulation of a version. */
   public record Round(JournalEntry entry, CommentEvent.DraftCirculated event) {
     public String message() {
-      return text(event, CommentEvent.DraftCirculated.MESSAGE);
+      return event.displayTextOf(CommentEvent.DraftCirculated.MESSAGE);
     }
   }
 
@@ -30,11 +28,11 @@ public record Comments(String review, String document, List<KnownEntry> entries)
   public record Comment(
       JournalEntry entry, CommentEvent.DraftCommented event, Optional<Reply> reply) {
     public String where() {
-      return Comments.text(event, CommentEvent.DraftCommented.WHERE);
+      return event.displayTextOf(CommentEvent.DraftCommented.WHERE);
     }
 
     public String text() {
-      return Comments.text(event, CommentEvent.DraftCommented.TEXT);
+      return event.displayTextOf(CommentEvent.DraftCommented.TEXT);
     }
 
     public boolean awaitsAnswer() {
@@ -60,7 +58,9 @@ public record Comments(String review, String document, List<KnownEntry> entries)
       replies.put(
           answer.comment(),
           new Reply(
-              known.entry(), answer.accepted(), text(answer, CommentEvent.CommentAnswered.REPLY)));
+              known.entry(),
+              answer.accepted(),
+              answer.displayTextOf(CommentEvent.CommentAnswered.REPLY)));
     }
     return active(CommentEvent.DraftCommented.class)
         .map(
@@ -93,10 +93,6 @@ public record Comments(String review, String document, List<KnownEntry> entries)
                 known.event() instanceof CommentEvent event
                     && event.review().equals(review)
                     && event.document().equals(document));
-  }
-
-  private static String text(JournalEvent event, String key) {
-    return Optional.ofNullable(event.answers().get(key)).map(Value::displayText).orElse("");
   }
 
   public static boolean isAnyCirculated(List<JournalEntry> journal) {

@@ -5,7 +5,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.FileEvent;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -39,15 +38,10 @@ public record DocumentVersion(
                         of.version(),
                         known.sequence(),
                         event.file(),
-                        text(event, AttachedFile.NAME),
-                        text(event, AttachedFile.HASH),
+                        event.textOf(AttachedFile.NAME),
+                        event.textOf(AttachedFile.HASH),
                         known.entry().metadata()))
         : Optional.empty();
-  }
-
-  private static String text(JournalEvent event, String key) {
-    Value value = event.answers().get(key);
-    return value != null && value.open() instanceof Value.Text text ? text.text() : "";
   }
 
   public boolean isErased() {

@@ -78,9 +78,9 @@ public final class Course {
                     ? Stream.of(
                         new Participant(
                             known.sequence(),
-                            added.text(LearningEvent.PARTICIPANT),
-                            added.text(LearningEvent.PARTICIPANT_EMAIL),
-                            added.text(LearningEvent.MANAGER_EMAIL)))
+                            added.textOf(LearningEvent.PARTICIPANT),
+                            added.textOf(LearningEvent.PARTICIPANT_EMAIL),
+                            added.textOf(LearningEvent.MANAGER_EMAIL)))
                     : Stream.empty())
         .toList();
   }

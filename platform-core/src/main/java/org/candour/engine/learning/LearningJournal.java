@@ -64,7 +64,7 @@ public final class LearningJournal {
               new ReviewFinding(
                   known.sequence(),
                   known.happened().day(),
-                  recorded.text(LearningEvent.FINDING),
+                  recorded.textOf(LearningEvent.FINDING),
                   classification));
         }
       }

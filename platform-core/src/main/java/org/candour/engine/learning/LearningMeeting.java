@@ -28,7 +28,7 @@ public record LearningMeeting(
   }
 
   public String title() {
-    return details.text(LearningEvent.TITLE);
+    return details.textOf(LearningEvent.TITLE);
   }
 
   public List<String> agencies() {

@@ -115,7 +115,7 @@ public final class BusinessAgenda {
   /** Returns the link for watching a meeting, unless there is none or it was erased. */
   public Optional<String> stream(String meeting) {
     return latest(meeting, StreamLinked.class)
-        .map(entry -> BusinessEvent.text(entry.event(), BusinessEvent.LINK))
+        .map(entry -> entry.event().displayTextOf(BusinessEvent.LINK))
         .filter(JoiningLink::isValid);
   }
 
@@ -142,8 +142,8 @@ public final class BusinessAgenda {
                 new Question(
                     entry.sequence(),
                     entry.happened(),
-                    BusinessEvent.text(entry.event(), BusinessEvent.ASKER),
-                    BusinessEvent.text(entry.event(), BusinessEvent.QUESTION),
+                    entry.event().displayTextOf(BusinessEvent.ASKER),
+                    entry.event().displayTextOf(BusinessEvent.QUESTION),
                     response(meeting, entry.sequence())))
         .toList();
   }
@@ -152,7 +152,7 @@ public final class BusinessAgenda {
     return entries(meeting, QuestionAnswered.class)
         .filter(entry -> ((QuestionAnswered) entry.event()).place() == question)
         .reduce((earlier, later) -> later)
-        .map(entry -> BusinessEvent.text(entry.event(), BusinessEvent.RESPONSE))
+        .map(entry -> entry.event().displayTextOf(BusinessEvent.RESPONSE))
         .orElse("");
   }
 

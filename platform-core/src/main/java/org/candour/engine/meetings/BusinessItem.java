@@ -53,11 +53,11 @@ public record BusinessItem(
 
     static Details of(JournalEvent event, Optional<String> business, boolean inPublic) {
       return new Details(
-          BusinessEvent.text(event, BusinessEvent.TITLE),
-          BusinessEvent.text(event, BusinessEvent.SUMMARY),
+          event.displayTextOf(BusinessEvent.TITLE),
+          event.displayTextOf(BusinessEvent.SUMMARY),
           business,
           inPublic,
-          BusinessEvent.text(event, BusinessEvent.EXEMPTION));
+          event.displayTextOf(BusinessEvent.EXEMPTION));
     }
   }
 

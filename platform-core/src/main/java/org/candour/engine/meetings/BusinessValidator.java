@@ -148,7 +148,7 @@ record BusinessValidator(
     } else if (!inPublic
         && rule.isPresent()
         && caseId.isEmpty()
-        && BusinessEvent.text(event, BusinessEvent.EXEMPTION).isBlank()) {
+        && event.displayTextOf(BusinessEvent.EXEMPTION).isBlank()) {
       result.addViolation(
           Reason.input(BusinessEvent.EXEMPTION, "Enter why the item is exempt.")
               .withRule(rule.get()));

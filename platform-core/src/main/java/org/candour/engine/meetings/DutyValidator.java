@@ -10,7 +10,6 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.EntryBasis;
@@ -70,7 +69,7 @@ record DutyValidator(
 
   /** Work that is done in the service meets its duty without this entry. */
   private void requireEvidence(DutyDone dutyDone, RecurringDuty duty) {
-    String note = BusinessEvent.text(dutyDone, DutyDone.NOTE);
+    String note = dutyDone.displayTextOf(DutyDone.NOTE);
     if (note.isBlank()) {
       result.addStrictRefusal(
           Reason.input(DutyDone.NOTE, "Enter what was done and where the evidence can be found."),

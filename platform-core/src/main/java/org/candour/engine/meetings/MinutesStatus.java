@@ -81,11 +81,7 @@ public record MinutesStatus(List<Submission> sent) {
 
   private static Submission answered(
       Submission sent, MinutesAnswered minutesAnswered, JournalEntry entry) {
-    String reason =
-        minutesAnswered.answers().getOrDefault(MinutesAnswered.REASON, new Value.NotKnown()).open()
-                instanceof Value.Text text
-            ? text.text()
-            : "";
+    String reason = minutesAnswered.textOf(MinutesAnswered.REASON);
     return new Submission(
         sent.sequence(),
         sent.at(),

@@ -29,7 +29,7 @@ record PublicMeetingValidator(
     if (rule.isEmpty()) {
       result.addViolation(Reason.integrity("meeting", "This group does not meet in public."));
     } else if (event instanceof StreamLinked) {
-      String link = BusinessEvent.text(event, BusinessEvent.LINK);
+      String link = event.displayTextOf(BusinessEvent.LINK);
       if (!link.isEmpty() && !JoiningLink.isValid(link)) {
         result.addViolation(
             Reason.input(

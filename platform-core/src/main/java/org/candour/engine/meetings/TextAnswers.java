@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
-import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
@@ -18,7 +17,7 @@ final class TextAnswers {
   /** Requires an answer. {@code description} completes "Enter …". */
   static void require(
       ValidationResult result, JournalEvent event, String key, FieldKind kind, String description) {
-    if (BusinessEvent.text(event, key).isBlank()) {
+    if (event.displayTextOf(key).isBlank()) {
       result.addViolation(Reason.input(key, "Enter " + description + "."));
     }
     check(result, event, key, kind);

@@ -182,7 +182,7 @@ public record ReleasableFiles(
   }
 
   private static String hashOf(KnownEntry known) {
-    return ReleaseDraft.text(known.event(), AttachedFile.HASH);
+    return known.event().textOf(AttachedFile.HASH);
   }
 
   /** Whether the document was signed off outside the service, and nobody has attached it yet. */

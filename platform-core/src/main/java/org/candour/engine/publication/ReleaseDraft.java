@@ -1,9 +1,7 @@
 package org.candour.engine.publication;
 
 import java.util.List;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.tenancy.PersonId;
 
@@ -26,29 +24,23 @@ public record ReleaseDraft(JournalEntry entry) {
   }
 
   public String title() {
-    return text(entry.event(), PublicationEvent.TITLE);
+    return entry.event().textOf(PublicationEvent.TITLE);
   }
 
   public String summary() {
-    return text(entry.event(), PublicationEvent.SUMMARY);
+    return entry.event().textOf(PublicationEvent.SUMMARY);
   }
 
   public String reviewer() {
-    return text(entry.event(), PublicationEvent.REVIEWER);
+    return entry.event().textOf(PublicationEvent.REVIEWER);
   }
 
   /** Returns the further names and nicknames to search for. They are never published. */
   public String otherNames() {
-    return text(entry.event(), PublicationEvent.OTHER_NAMES);
+    return entry.event().textOf(PublicationEvent.OTHER_NAMES);
   }
 
   public String editionNote() {
-    return text(entry.event(), PublicationEvent.EDITION_NOTE);
-  }
-
-  /** Returns one of an event's texts, or an empty string. */
-  public static String text(JournalEvent event, String key) {
-    Value value = event.answers().get(key);
-    return value != null && value.open() instanceof Value.Text text ? text.text() : "";
+    return entry.event().textOf(PublicationEvent.EDITION_NOTE);
   }
 }

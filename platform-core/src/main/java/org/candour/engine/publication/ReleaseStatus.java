@@ -62,7 +62,7 @@ public record ReleaseStatus(
 
     /** Returns its address on another website, or an empty string. */
     public String address() {
-      return ReleaseDraft.text(event(), PublicationEvent.ADDRESS);
+      return event().textOf(PublicationEvent.ADDRESS);
     }
   }
 

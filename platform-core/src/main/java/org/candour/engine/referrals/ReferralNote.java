@@ -118,9 +118,6 @@ public record ReferralNote(
   }
 
   private static String text(KnownEntry note) {
-    return note.event().answers().getOrDefault(NoteEvent.CaseNoteAdded.TEXT, new Value.Nil()).open()
-            instanceof Value.Text text
-        ? text.text()
-        : "";
+    return note.event().textOf(NoteEvent.CaseNoteAdded.TEXT);
   }
 }

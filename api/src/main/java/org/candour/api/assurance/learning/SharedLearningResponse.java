@@ -73,10 +73,10 @@ public record SharedLearningResponse(
                         agency.awaited(),
                         agency.absent(),
                         agency.reachable(),
-                        agency.attendee().map(named -> named.text(LearningEvent.ATTENDEE)),
+                        agency.attendee().map(named -> named.textOf(LearningEvent.ATTENDEE)),
                         agency.attendee().map(LearningEvent.AttendeeNamed::role),
                         agency.briefing().map(LearningEvent.LearningShared::on),
-                        agency.briefing().map(shared -> shared.text(LearningEvent.BRIEFED))))
+                        agency.briefing().map(shared -> shared.textOf(LearningEvent.BRIEFED))))
             .toList());
   }
 }

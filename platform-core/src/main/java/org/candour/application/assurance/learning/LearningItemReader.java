@@ -55,12 +55,7 @@ record LearningItemReader(RequestContext request) {
   }
 
   private AccessScope scope() {
-    return AccessScope.of(
-        Engine.accessProfile(
-            request.data().history(),
-            request.data().appointments(),
-            request.person(),
-            request.now()));
+    return AccessScope.of(request.accessProfile());
   }
 
   private List<CaseRow> casesWithFindings(AccessScope scope) {

@@ -129,7 +129,7 @@ final class SharedLearningReader {
         Optional.of(
             new SharedLearning.Event(
                 meeting.title().isEmpty() ? "Learning event" : meeting.title(),
-                meeting.details().text(LearningEvent.VENUE),
+                meeting.details().textOf(LearningEvent.VENUE),
                 meeting.details().startsAt(),
                 stage(meeting))),
         meeting.replyBy(),

@@ -25,7 +25,6 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.scrutiny.Diary;
 import org.candour.engine.validation.Authority;
@@ -208,12 +207,7 @@ record WorkspaceBuilder(RequestContext request) {
   }
 
   private AccessScope scope() {
-    return AccessScope.of(
-        Engine.accessProfile(
-            request.data().history(),
-            request.data().appointments(),
-            request.person(),
-            request.now()));
+    return AccessScope.of(request.accessProfile());
   }
 
   private List<ScrutinyWorkspace.Meeting> meetings() {

@@ -11,7 +11,6 @@ import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.PartyRow;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
 import org.candour.engine.access.Parties;
 
 /** Finds an agency's most recent contact among the newest cases the caller can access. */
@@ -57,12 +56,7 @@ final class RecentContactFinder {
   }
 
   private AccessScope to() {
-    return AccessScope.of(
-        Engine.accessProfile(
-            request.data().history(),
-            request.data().appointments(),
-            request.person(),
-            request.now()));
+    return AccessScope.of(request.accessProfile());
   }
 
   /** Loads each case at most once, and only if the newer cases had no matching contact. */

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.store.files.FileRow;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
@@ -156,8 +155,8 @@ public record FileView(
         file(known),
         inCase.flatMap(FileAttached::of),
         inCase.flatMap(FileAttached::agency),
-        text(known, AttachedFile.NAME),
-        text(known, AttachedFile.HASH),
+        known.event().textOf(AttachedFile.NAME),
+        known.event().textOf(AttachedFile.HASH),
         known.event().answers().containsKey(AttachedFile.FROM_REFERRER)
             ? "the referrer"
             : PersonNames.nameOf(names, known.entry().metadata().by().person()),
@@ -165,11 +164,6 @@ public record FileView(
         state(row),
         row.filter(FileRow::unreadable).isPresent(),
         earlier);
-  }
-
-  private static String text(KnownEntry known, String answer) {
-    Value value = known.event().answers().get(answer);
-    return value != null && value.open() instanceof Value.Text text ? text.text() : "";
   }
 
   static State state(Optional<FileRow> row) {

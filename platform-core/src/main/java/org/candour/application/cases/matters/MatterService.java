@@ -139,14 +139,7 @@ public record MatterService(CaseService cases, QueryRunner queries) {
     return request
         .tx()
         .repository(MatterRepository.class)
-        .accessibleTo(
-            request.partnership(),
-            AccessScope.of(
-                Engine.accessProfile(
-                    request.data().history(),
-                    request.data().appointments(),
-                    request.person(),
-                    request.now())));
+        .accessibleTo(request.partnership(), AccessScope.of(request.accessProfile()));
   }
 
   /** A type that the policy has since dropped keeps its register. */

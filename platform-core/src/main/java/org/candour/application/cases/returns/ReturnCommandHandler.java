@@ -201,13 +201,7 @@ record ReturnCommandHandler(
     new ReturnReadCheck(context.request(), opened, at.review())
         .requireUnread(sent.entry(), at.agency());
     new CaseCommandHandler(context)
-        .withdraw(
-            opened.row(),
-            opened.journal(),
-            new Corrected(
-                sent.sequence(),
-                Corrected.WITHDRAWN,
-                Map.of(Corrected.WITHDRAWN, new Value.YesNo(true))));
+        .withdraw(opened.row(), opened.journal(), Corrected.withdrawalOf(sent.sequence()));
     restore(new HashMap<>(sent.event().answers()));
   }
 

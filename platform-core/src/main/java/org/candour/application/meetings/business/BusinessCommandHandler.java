@@ -234,8 +234,7 @@ record BusinessCommandHandler(
       throw RollbackException.refused(
           Reason.integrity("place", "That entry is not part of this meeting’s business."));
     }
-    return new Corrected(
-        sequence, Corrected.WITHDRAWN, Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)));
+    return Corrected.withdrawalOf(sequence);
   }
 
   private BusinessItem item(String id) {

@@ -62,7 +62,7 @@ record ItemRecord(BodyFile bodyFile, MeetingStatus meeting, BusinessItem item) {
           case REMOVED -> "Removed from the agenda.";
         };
     return new BusinessView.RecordedOutcome(
-        sequence, closed.outcome(), text, BusinessEvent.text(closed, BusinessEvent.NOTE));
+        sequence, closed.outcome(), text, closed.displayTextOf(BusinessEvent.NOTE));
   }
 
   List<BusinessView.Motion> motions() {
@@ -78,7 +78,7 @@ record ItemRecord(BodyFile bodyFile, MeetingStatus meeting, BusinessItem item) {
             BusinessSitting.rules(bodyFile, meeting), motion.business(), motion.sitting());
     return new BusinessView.Motion(
         entry.sequence(),
-        BusinessEvent.text(motion, BusinessEvent.WORDING),
+        motion.displayTextOf(BusinessEvent.WORDING),
         motion.carried(),
         verdict.state() == VoteVerdict.State.NOT_SET
             ? "The chair declared the result. " + verdict.message()

@@ -17,7 +17,6 @@ import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.domain.journal.AttachedFile;
-import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.BusinessEvent.MeetingPublished;
 import org.candour.domain.journal.JournalEntry;
@@ -221,7 +220,7 @@ public record PublicMeetings(
             .toList();
     List<ReleaseRow.PublicFile> papers = new ArrayList<>();
     for (JournalEntry entry : shown) {
-      String name = BusinessEvent.text(entry.event(), AttachedFile.NAME);
+      String name = entry.event().displayTextOf(AttachedFile.NAME);
       papers.add(
           new ReleaseRow.PublicFile(
               file(entry).id(),

@@ -100,7 +100,7 @@ public record UpcomingBusiness(
     String title =
         reads
             ? item.details().title()
-            : BusinessEvent.text(item.raised().orElseThrow().event(), BusinessEvent.TITLE);
+            : item.raised().orElseThrow().event().displayTextOf(BusinessEvent.TITLE);
     return new Line(
         item.id(),
         title,

@@ -170,9 +170,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
             && known.happened().day().equals(of.meeting().startsAt().day())
         ? Stream.of(
             List.of(
-                Optional.ofNullable(actionAgreed.answers().get(ActionAgreed.TEXT))
-                    .map(text -> text.displayText())
-                    .orElse(""),
+                actionAgreed.displayTextOf(ActionAgreed.TEXT),
                 view.framework().register().agencyName(actionAgreed.agency())
                     + actionAgreed.person().map(person -> ", " + of.name(person)).orElse(""),
                 LondonTime.format(actionAgreed.by())))

@@ -9,7 +9,6 @@ import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.matters.MatterRepository;
-import org.candour.engine.Engine;
 
 /** Builds a filter for the cases that the caller can access. */
 final class AccessibleCaseFilter {
@@ -17,13 +16,7 @@ final class AccessibleCaseFilter {
 
   /** Returns a predicate on case ids. */
   static Predicate<String> of(RequestContext request) {
-    AccessScope scope =
-        AccessScope.of(
-            Engine.accessProfile(
-                request.data().history(),
-                request.data().appointments(),
-                request.person(),
-                request.now()));
+    AccessScope scope = AccessScope.of(request.accessProfile());
     if (scope.everyCase()) {
       Set<String> closed =
           Set.copyOf(

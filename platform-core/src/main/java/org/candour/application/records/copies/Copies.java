@@ -273,7 +273,7 @@ public final class Copies {
                 .flatMap(entry -> caseOfItem(entry.event()).stream())
                 .allMatch(request::hasAccess);
         return ATTACHED_FILE
-            + (readable ? " “" + BusinessEvent.text(file.event(), AttachedFile.NAME) + "”" : "")
+            + (readable ? " “" + file.event().displayTextOf(AttachedFile.NAME) + "”" : "")
             + request
                 .tx()
                 .meetings()
@@ -349,7 +349,7 @@ public final class Copies {
   }
 
   private String nameAndContent(JournalEvent file) {
-    return BusinessEvent.text(file, AttachedFile.NAME) + "\n" + contentOf(file);
+    return file.displayTextOf(AttachedFile.NAME) + "\n" + contentOf(file);
   }
 
   private void addElsewhere(

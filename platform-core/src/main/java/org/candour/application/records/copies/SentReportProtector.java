@@ -3,12 +3,10 @@ package org.candour.application.records.copies;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -69,13 +67,7 @@ public record SentReportProtector(
     List<JournalEvent> events = new ArrayList<>();
     recorded.stream()
         .filter(known -> !known.event().equals(wanted))
-        .forEach(
-            known ->
-                events.add(
-                    new Corrected(
-                        known.sequence(),
-                        Corrected.WITHDRAWN,
-                        Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)))));
+        .forEach(known -> events.add(Corrected.withdrawalOf(known.sequence())));
     if (!quotations.isEmpty()
         && recorded.stream().noneMatch(known -> known.event().equals(wanted))) {
       events.add(wanted);

@@ -155,7 +155,10 @@ record EventForms(LearningTarget target, FlashMessage done) {
 
   private static Option withAttendee(SharedLearning.AgencyStatus agency) {
     String attendee =
-        agency.attendee().map(named -> " (" + named.text(LearningEvent.ATTENDEE) + ")").orElse("");
+        agency
+            .attendee()
+            .map(named -> " (" + named.textOf(LearningEvent.ATTENDEE) + ")")
+            .orElse("");
     return new Option(agency.agency(), agency.name() + attendee);
   }
 }

@@ -151,7 +151,7 @@ public record SharedLearningPage(
             named ->
                 details.add(
                     "Named: "
-                        + named.text(LearningEvent.ATTENDEE)
+                        + named.textOf(LearningEvent.ATTENDEE)
                         + ", "
                         + Sentence.uncapitalise(named.role().label())));
     agency
@@ -159,7 +159,7 @@ public record SharedLearningPage(
         .ifPresent(
             shared ->
                 details.add(
-                    LondonTime.format(shared.on()) + ": " + shared.text(LearningEvent.BRIEFED)));
+                    LondonTime.format(shared.on()) + ": " + shared.textOf(LearningEvent.BRIEFED)));
     if (agency.awaited() && !agency.reachable() && item.reference().isPresent()) {
       details.add("Not emailed, because it has no contact");
     }

@@ -88,7 +88,7 @@ public record PublicPartPage(
   }
 
   public String matchReason(MeetingPublication state) {
-    return state.submitted().map(sent -> BusinessEvent.text(sent, BusinessEvent.REASON)).orElse("");
+    return state.submitted().map(sent -> sent.displayTextOf(BusinessEvent.REASON)).orElse("");
   }
 
   public boolean confirms(MeetingPublication state) {

@@ -138,10 +138,7 @@ public record ReleasePanel(
             .filter(draft -> !release.isRuledOut())
             .map(draft -> ReleaseArticle.preview(view, release, draft));
     String matchReason =
-        status
-            .submitted()
-            .map(sent -> ReleaseDraft.text(sent, PublicationEvent.MATCH_REASON))
-            .orElse("");
+        status.submitted().map(sent -> sent.textOf(PublicationEvent.MATCH_REASON)).orElse("");
     return new Draft(
         preview.stream().toList(),
         ReasonView.of(release.problems()),
@@ -213,7 +210,7 @@ public record ReleasePanel(
                         : "Changes requested "
                             + by(view, entry)
                             + ": "
-                            + ReleaseDraft.text(entry.event(), PublicationEvent.REASON)));
+                            + entry.event().textOf(PublicationEvent.REASON)));
     if (release.hasNewMatches()) {
       lines.add(
           "The search now finds more details than it did then, so the publication must be confirmed again.");
@@ -246,7 +243,7 @@ public record ReleasePanel(
                             : "Withdrawn ")
                         + by(view, entry)
                         + ". "
-                        + ReleaseDraft.text(entry.event(), PublicationEvent.REASON)));
+                        + entry.event().textOf(PublicationEvent.REASON)));
     return lines;
   }
 
