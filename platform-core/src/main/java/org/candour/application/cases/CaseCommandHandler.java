@@ -45,7 +45,6 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -245,7 +244,7 @@ public record CaseCommandHandler(CommandContext context) {
 
     CaseRow row = writer.openCase(id, head, after, projection);
     if (matter.isPresent()) {
-      context.tx().repository(MatterRepository.class).mark(context.partnership(), id);
+      context.repository(MatterRepository.class).mark(context.partnership(), id);
     }
     boolean conflicted = conflicts.afterOpening(id, people, inherited);
     return addressCarrier().follow(id, all, all) || conflicted
@@ -254,17 +253,16 @@ public record CaseCommandHandler(CommandContext context) {
   }
 
   private String allocateReference(MatterType type) {
-    int year = LondonTime.dayOf(context.now()).getYear();
+    int year = context.today().getYear();
     long number =
         context
-            .tx()
             .repository(MatterRepository.class)
             .nextNumber(context.partnership(), type.prefix(), year);
     return String.format(Locale.ROOT, "%s-%d-%04d", type.prefix(), year, number);
   }
 
   private String allocateReference() {
-    int year = LondonTime.dayOf(context.now()).getYear();
+    int year = context.today().getYear();
     long number = context.tx().cases().nextReference(context.partnership(), year);
     String beginning =
         PartnershipData.referencePrefix(context.partnership(), context.caller().framework());

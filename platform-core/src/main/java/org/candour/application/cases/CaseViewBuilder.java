@@ -110,8 +110,7 @@ public record CaseViewBuilder(RequestContext request) {
 
   /** Returns whether the caller may name representatives for any agency in the case. */
   private boolean namesRepresentatives(CaseFile caseFile, Assessment current) {
-    Authority today =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority today = request.authority();
     Framework framework = request.caller().framework();
     return !new AccessManagementRights(framework, today, current, request.person())
         .managedAgencies(caseFile)
@@ -160,7 +159,7 @@ public record CaseViewBuilder(RequestContext request) {
   private Framework framework(Assessment assessment) {
     return JournalWriter.newest(assessment)
         .flatMap(r -> request.data().history().version(r.version()))
-        .or(() -> request.data().history().on(LondonTime.dayOf(request.now())))
+        .or(() -> request.data().history().on(request.today()))
         .orElseThrow();
   }
 

@@ -45,7 +45,6 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.family.CasePeople;
 import org.candour.engine.participants.AccessRecord;
-import org.candour.engine.validation.Authority;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -235,10 +234,7 @@ public final class ConflictCarrier {
     if (conflicts.stream().noneMatch(Conflict::carried)) {
       return conflicts;
     }
-    Set<PersonId> managers =
-        new HashSet<>(
-            Authority.at(in.now(), in.data().history(), in.data().appointments())
-                .businessUnitMembers());
+    Set<PersonId> managers = new HashSet<>(in.data().authorityAt(in.now()).businessUnitMembers());
     managers.removeAll(Engine.access(file(caseId)).conflicts().keySet());
     conflicts.stream()
         .filter(conflict -> !conflict.carried())

@@ -26,7 +26,7 @@ final class DuplicateReportCheck implements CaseListener {
   }
 
   private static void check(CommandContext context, String caseId, PeriodReportStatus report) {
-    MatterRepository matters = context.tx().repository(MatterRepository.class);
+    MatterRepository matters = context.repository(MatterRepository.class);
     for (CaseRow row : matters.ofType(context.partnership(), report.matter().type().id())) {
       if (row.id().equals(caseId)) {
         continue;

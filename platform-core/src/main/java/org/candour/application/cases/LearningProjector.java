@@ -43,7 +43,7 @@ public final class LearningProjector implements CaseListener {
     }
     LearningJournal journal =
         new LearningJournal(update.after().mistake().isPresent() ? List.of() : update.journal());
-    LearningRepository repository = context.tx().repository(LearningRepository.class);
+    LearningRepository repository = context.repository(LearningRepository.class);
     repository.replaceFindings(
         context.partnership(),
         update.caseId(),

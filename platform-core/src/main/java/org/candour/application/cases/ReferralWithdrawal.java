@@ -88,7 +88,6 @@ record ReferralWithdrawal(
                 ""));
     if (!Engine.access(opened.caseFile()).excluded().isEmpty()) {
       context
-          .tx()
           .repository(ReferralAccessRepository.class)
           .addMatches(context.partnership(), opened.row().id(), List.of(reference));
     }
@@ -152,6 +151,6 @@ record ReferralWithdrawal(
   }
 
   private PublicReferralRepository referrals() {
-    return context.tx().repository(PublicReferralRepository.class);
+    return context.repository(PublicReferralRepository.class);
   }
 }

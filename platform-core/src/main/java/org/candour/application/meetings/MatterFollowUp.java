@@ -12,10 +12,8 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.matters.MatterRepository;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -53,10 +51,7 @@ public final class MatterFollowUp {
         .filter(duty -> duty.opens().equals(Optional.of(type)))
         .map(duty -> duty.body().orElse(BodyFile.NO_BODY))
         .distinct()
-        .forEach(
-            body ->
-                duties.rebuildDeadlines(
-                    body, context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body))));
+        .forEach(body -> duties.rebuildDeadlines(body, context.data().bodyJournal(body)));
   }
 
   /** A decision in a matter that belongs on a body's next agenda, and is on none. */
@@ -77,7 +72,6 @@ public final class MatterFollowUp {
         .flatMap(
             type ->
                 request
-                    .tx()
                     .repository(MatterRepository.class)
                     .ofType(request.partnership(), type.id())
                     .stream())
@@ -133,7 +127,7 @@ public final class MatterFollowUp {
 
   /** An item that a past meeting did not decide is listed again. */
   private static boolean isListed(RequestContext request, CaseRow row, Step step) {
-    Instant today = LondonTime.startOf(LondonTime.dayOf(request.now()));
+    Instant today = LondonTime.startOf(request.today());
     return request.tx().meetings().ofCase(request.partnership(), row.id()).stream()
         .filter(
             listed ->

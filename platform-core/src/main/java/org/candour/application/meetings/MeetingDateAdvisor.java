@@ -46,7 +46,7 @@ record MeetingDateAdvisor(RequestContext request) {
   }
 
   private Stream<String> of(ItemStanding item, LocalDate day) {
-    return request.tx().cases().byId(request.partnership(), item.caseId()).stream()
+    return request.caseById(item.caseId()).stream()
         .flatMap(
             row ->
                 request.open(row).stream()
@@ -57,7 +57,7 @@ record MeetingDateAdvisor(RequestContext request) {
   }
 
   private Stream<String> ofDay(LocalDate day) {
-    if (day.isBefore(LondonTime.dayOf(request.now()))) {
+    if (day.isBefore(request.today())) {
       return Stream.of(
           LondonTime.format(day) + " has passed. No invitations are sent for a past meeting.");
     }

@@ -7,9 +7,7 @@ import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.Ids;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
 
 /** Access to a meeting's files, for users who may see {@linkplain MeetingView#files its files}. */
@@ -33,7 +31,7 @@ public record MeetingFiles(RequestContext request) {
   }
 
   private PartnershipData.StoredJournal journal(String body) {
-    return request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    return request.data().bodyJournal(body);
   }
 
   /** Rolls back the command if the file may not be attached to the meeting. */

@@ -19,14 +19,10 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.body.MeetingMode;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.AttendanceFigures;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingRecorders;
@@ -200,8 +196,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
 
   /** The same within an existing request. */
   public static Set<String> bookableBodies(RequestContext request) {
-    Authority authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority authority = request.authority();
     return request.caller().framework().bodies().keySet().stream()
         .filter(
             body ->
@@ -221,8 +216,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         .read(
             user,
             request -> {
-              PartnershipData.StoredJournal journal =
-                  request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+              PartnershipData.StoredJournal journal = request.data().bodyJournal(body);
               return new MeetingViewBuilder(request)
                   .of(body, meeting, journal)
                   .map(view -> new MeetingDateAdvisor(request).of(view, day))
@@ -241,21 +235,20 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
 
   private static List<MemberAttendanceRow> attendance(RequestContext request, String body) {
     PartnershipData data = request.data();
-    Authority authority = Authority.at(request.now(), data.history(), data.appointments());
+    Authority authority = data.authorityAt(request.now());
     if (!request.caller().scrutineer()
         && !MeetingRecorders.includes(request.person(), body, authority)) {
       return List.of();
     }
-    PartnershipData.StoredJournal journal =
-        data.journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.StoredJournal journal = data.bodyJournal(body);
     BodyFile bodyFile = data.bodyFile(body, journal, Optional.empty(), request.now());
     return new AttendanceFigures(bodyFile, request.now())
-        .since(LondonTime.dayOf(request.now()).minusYears(1)).stream()
+        .since(request.today().minusYears(1)).stream()
             .map(
                 member ->
                     new MemberAttendanceRow(
                         member.person().value(),
-                        PersonNames.nameOf(data.names(), member.person()),
+                        data.nameOf(member.person()),
                         member.seats(),
                         member.meetings(),
                         member.came(),
@@ -273,8 +266,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         user,
         ReadKind.MEETING,
         request -> {
-          PartnershipData.StoredJournal journal =
-              request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+          PartnershipData.StoredJournal journal = request.data().bodyJournal(body);
           Optional<MeetingView> view = new MeetingViewBuilder(request).of(body, meeting, journal);
           view.stream()
               .flatMap(meetingView -> meetingView.cases().keySet().stream())

@@ -42,7 +42,6 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.BodyVisibility;
 import org.candour.engine.assessment.MatterAnswers;
@@ -98,8 +97,7 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   private boolean administers(MeetingStatus meeting) {
-    Authority authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority authority = request.authority();
     return request.caller().scrutineer()
         || MeetingRecorders.includes(request.person(), meeting.body(), authority);
   }
@@ -124,7 +122,7 @@ record MeetingViewBuilder(RequestContext request) {
         request
             .data()
             .history()
-            .on(LondonTime.dayOf(request.now()))
+            .on(request.today())
             .map(f -> !f.access().declarations().isEmpty())
             .orElse(false);
     return status.items().stream()
@@ -371,10 +369,7 @@ record MeetingViewBuilder(RequestContext request) {
         new SeatResolver(framework.register(), body, request.data().appointments());
     Set<PersonId> people = new LinkedHashSet<>();
     request.data().appointments().all().stream()
-        .filter(
-            a ->
-                a.isActiveOn(status.startsAt().day())
-                    || a.isActiveOn(LondonTime.dayOf(request.now())))
+        .filter(a -> a.isActiveOn(status.startsAt().day()) || a.isActiveOn(request.today()))
         .map(Appointment::person)
         .forEach(people::add);
     status.present().stream().map(a -> a.person()).forEach(people::add);
@@ -387,19 +382,14 @@ record MeetingViewBuilder(RequestContext request) {
               name,
               agency(person, framework),
               seats,
-              CapacityFormatter.of(
-                  person, request.data(), framework, LondonTime.dayOf(request.now()))));
+              CapacityFormatter.of(person, request.data(), framework, request.today())));
     }
     candidates.sort(Comparator.comparing(MeetingView.Candidate::name, NameComparator.UK));
     return candidates;
   }
 
   private String agency(PersonId person, Framework framework) {
-    return request
-        .data()
-        .appointments()
-        .agenciesOf(person, LondonTime.dayOf(request.now()))
-        .stream()
+    return request.data().appointments().agenciesOf(person, request.today()).stream()
         .sorted()
         .map(framework.register()::agencyName)
         .findFirst()

@@ -6,8 +6,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.Ids;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStatus;
@@ -20,8 +18,7 @@ public record MeetingViewLoader(RequestContext request) {
 
   /** Returns the meeting as the caller may see it, or empty if it does not exist. */
   public Optional<MeetingView> of(String body, String meeting) {
-    PartnershipData.StoredJournal journal =
-        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.StoredJournal journal = request.data().bodyJournal(body);
     return new MeetingViewBuilder(request).of(body, meeting, journal);
   }
 
@@ -32,8 +29,7 @@ public record MeetingViewLoader(RequestContext request) {
   public Optional<MeetingStatus> statusAt(MeetingView view, Instant at) {
     String body = view.status().body();
     String meeting = view.status().meeting();
-    PartnershipData.StoredJournal journal =
-        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.StoredJournal journal = request.data().bodyJournal(body);
     BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
     Set<String> visible =
         view.status().items().stream()

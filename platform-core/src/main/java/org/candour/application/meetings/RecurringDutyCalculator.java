@@ -33,7 +33,6 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.BodyVisibility;
@@ -78,14 +77,14 @@ public record RecurringDutyCalculator(
   }
 
   private PartnershipData.StoredJournal journal(String body) {
-    return data.journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    return data.bodyJournal(body);
   }
 
   BodyView of(
       Framework framework, PersonId by, String body, PartnershipData.StoredJournal journal) {
     DutyHistory history = history(framework, body, journal.entries());
     List<RecurringDuty> duties = duties(framework, body).toList();
-    Authority authority = Authority.at(now, data.history(), data.appointments());
+    Authority authority = data.authorityAt(now);
     boolean member =
         authority.isScrutineer(by)
             || (authority.isBusinessUnit(by) && !duties.isEmpty())
@@ -157,7 +156,7 @@ public record RecurringDutyCalculator(
             Comparator.comparing(
                     (JournalEntry entry) -> !countsOn(entry).isAfter(status.expected().by()))
                 .thenComparing(RecurringDutyCalculator::countsOn))
-        .map(entry -> PersonNames.nameOf(data.names(), entry.metadata().by().person()))
+        .map(entry -> data.nameOf(entry.metadata().by().person()))
         .map(name -> "Done outside Candour, and recorded by " + name + ".")
         .orElse("Done outside Candour.");
   }
@@ -170,7 +169,7 @@ public record RecurringDutyCalculator(
 
   /** Permits the duty's owner, and the business unit unless the duty is to scrutinise it. */
   private boolean canDo(Framework framework, PersonId by, RecurringDuty duty) {
-    Authority authority = Authority.at(now, data.history(), data.appointments());
+    Authority authority = data.authorityAt(now);
     return (authority.isBusinessUnit(by) && !authority.isScrutiny(duty))
         || duty.owner()
             .isHeldBy(by, today(), framework.seats(authority.appointments(), Facts.none()));

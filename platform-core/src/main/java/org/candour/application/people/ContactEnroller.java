@@ -1,7 +1,6 @@
 package org.candour.application.people;
 
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +17,6 @@ import org.candour.application.messaging.mail.InvitationExpiry;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.ContactDetails;
@@ -60,7 +58,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
                 contact.telephone(),
                 agency,
                 new WorksFor(agency),
-                today(),
+                context.today(),
                 Optional.empty(),
                 Map.of(),
                 handOver));
@@ -88,7 +86,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
     if (current(roster, person).noneMatch(appointment -> appointment.agency().equals(agency))) {
       append(
           new AppointmentCommand.Appoint(
-              person, agency, new WorksFor(agency), today(), Optional.empty(), Map.of()));
+              person, agency, new WorksFor(agency), context.today(), Optional.empty(), Map.of()));
     }
     ContactDetails details = roster.contactDetails(person);
     if (contact.telephone().isPresent() && !contact.telephone().equals(details.telephone())) {
@@ -96,7 +94,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
           new PersonCommand.SayHowToReach(
               person,
               contact.telephone(),
-              details.cover().filter(cover -> !cover.until().isBefore(today()))));
+              details.cover().filter(cover -> !cover.until().isBefore(context.today()))));
     }
     boolean linkExpired =
         InvitedPerson.isProvisional(person)
@@ -158,9 +156,5 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
 
   private PartnershipJournal journal() {
     return PartnershipJournal.of(context.request());
-  }
-
-  private LocalDate today() {
-    return LondonTime.dayOf(context.now());
   }
 }

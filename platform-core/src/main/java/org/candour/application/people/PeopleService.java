@@ -30,7 +30,6 @@ import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
 import org.candour.engine.people.WorkEmailAddress;
@@ -116,7 +115,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
     PartnershipJournal partnershipJournal = PartnershipJournal.of(context.request());
     PeopleViewBuilder views = new PeopleViewBuilder(context.request());
     PartnershipData.StoredJournal journal = partnershipJournal.journal();
-    LocalDate today = LondonTime.dayOf(context.now());
+    LocalDate today = context.today();
     if (context.isStale(command, journal.head())) {
       throw new RollbackException(new Outcome.Changed<>(views.of(journal, today)));
     }

@@ -16,7 +16,6 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.people.Roster;
 
@@ -44,7 +43,7 @@ public record PeopleViewBuilder(RequestContext request) {
         manages() ? reusedLinks(roster) : Map.of(),
         Optional.empty(),
         JournalWriter.tag(journal.head()).hex(),
-        request.data().history().scheduledAfter(LondonTime.dayOf(request.now())));
+        request.data().history().scheduledAfter(request.today()));
   }
 
   /**
@@ -77,7 +76,6 @@ public record PeopleViewBuilder(RequestContext request) {
   private Map<PersonId, Instant> reusedLinks(Roster roster) {
     Map<PersonId, Instant> all = new HashMap<>();
     request
-        .tx()
         .repository(ProvisioningRepository.class)
         .reuseAttempts(request.partnership())
         .forEach((invited, at) -> all.put(roster.resolve(invited), at));
@@ -94,8 +92,7 @@ public record PeopleViewBuilder(RequestContext request) {
   }
 
   public PeopleView on(Optional<LocalDate> day) {
-    return of(
-        PartnershipJournal.of(request).journal(), day.orElse(LondonTime.dayOf(request.now())));
+    return of(PartnershipJournal.of(request).journal(), day.orElse(request.today()));
   }
 
   private Set<String> posts() {
@@ -103,7 +100,7 @@ public record PeopleViewBuilder(RequestContext request) {
         .data()
         .appointments()
         .at(request.now())
-        .postsOf(request.person(), LondonTime.dayOf(request.now()));
+        .postsOf(request.person(), request.today());
   }
 
   private boolean manages() {

@@ -178,7 +178,7 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
   }
 
   private static Authority authority(PartnershipJournal journal) {
-    return Authority.at(journal.now(), journal.data().history(), journal.data().appointments());
+    return journal.data().authorityAt(journal.now());
   }
 
   private <T> Outcome<T> run(PartnershipId partnership, Function<PartnershipJournal, T> work) {

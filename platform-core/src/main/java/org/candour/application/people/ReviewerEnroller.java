@@ -20,7 +20,6 @@ import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
@@ -47,7 +46,7 @@ public record ReviewerEnroller(CommandContext context) {
   public Enrolled enrol(
       String name, Optional<String> address, HoldsReviewRole role, boolean handOver) {
     Roster roster = journal().roster();
-    LocalDate today = LondonTime.dayOf(context.now());
+    LocalDate today = context.today();
     Optional<PersonId> known =
         address.isPresent() ? withAddress(roster, address.get()) : earlierReviewer(roster, name);
     if (known.isPresent()) {

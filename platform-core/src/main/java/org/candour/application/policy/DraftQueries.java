@@ -22,7 +22,6 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PolicyEvent.PolicyReturned;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
 
 /** Queries on a partnership's drafts and published policy texts within one request. */
@@ -37,7 +36,7 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
   }
 
   DraftRepository store() {
-    return request.tx().repository(DraftRepository.class);
+    return request.repository(DraftRepository.class);
   }
 
   List<DraftRow> all() {
@@ -65,7 +64,7 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
     return request
         .data()
         .history()
-        .on(LondonTime.dayOf(request.now()))
+        .on(request.today())
         .map(Framework::version)
         .orElseGet(() -> request.caller().framework().version());
   }
@@ -158,7 +157,7 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
     TemplateParameters templateParameters =
         new TemplateParameters(partnership(), own.name(), own.bankHolidays(), own.inForceFrom());
     String begun =
-        request.tx().repository(ProvisioningRepository.class).template(partnership()).orElse("");
+        request.repository(ProvisioningRepository.class).template(partnership()).orElse("");
     return texts.templates().stream()
         .map(
             policyTemplate ->

@@ -11,8 +11,6 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
-import org.candour.domain.time.LondonTime;
 
 /** Determines who may approve policy changes. */
 public record PolicyApprovers(RequestContext request) {
@@ -29,7 +27,7 @@ public record PolicyApprovers(RequestContext request) {
             .data()
             .appointments()
             .at(request.now())
-            .postsOf(request.person(), LondonTime.dayOf(request.now()))
+            .postsOf(request.person(), request.today())
             .stream()
             .anyMatch(posts::contains);
   }
@@ -39,7 +37,7 @@ public record PolicyApprovers(RequestContext request) {
     Framework current = request.caller().framework();
     Set<String> posts =
         current.approvingPosts().isEmpty() ? current.businessUnitPosts() : current.approvingPosts();
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     Appointments appointments = request.data().appointments().at(request.now());
     return posts.stream()
         .flatMap(post -> appointments.holdersOf(post, today).stream())
@@ -65,14 +63,14 @@ public record PolicyApprovers(RequestContext request) {
   /** Returns the names of the eligible approvers. */
   List<String> eligibleNames(Set<PersonId> writers) {
     return eligible(writers).stream()
-        .map(person -> PersonNames.nameOf(request.data().names(), person))
+        .map(person -> request.data().nameOf(person))
         .sorted()
         .toList();
   }
 
   /** Returns the version that awaits the caller's approval. Its authors are not asked. */
   public Optional<Integer> toApprove() {
-    DraftRepository drafts = request.tx().repository(DraftRepository.class);
+    DraftRepository drafts = request.repository(DraftRepository.class);
     return isApprover()
         ? drafts.all(request.partnership()).stream()
             .filter(draft -> draft.state() == DraftRow.State.SENT)

@@ -10,7 +10,6 @@ import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.common.store.policy.RevisionRow;
-import org.candour.domain.tenancy.PersonNames;
 
 /**
  * A draft that was set aside, with the details needed to decide whether to keep it.
@@ -47,7 +46,7 @@ public record SetAsideDraftView(
     RevisionRow last = saves.get(saves.size() - 1);
     return new SetAsideDraftView(
         draft,
-        PersonNames.nameOf(queries.request().data().names(), last.by()),
+        queries.request().data().nameOf(last.by()),
         last.at(),
         saves.stream().flatMap(revisionRow -> revisionRow.changes().stream()).toList(),
         left(queries, draft, saves, versions));

@@ -19,7 +19,7 @@ public record SetupTaskService(QueryRunner queries) {
    * Like {@link #of}, within a request, but empty unless the partnership started from a template.
    */
   public static Optional<SetupTaskState> begun(RequestContext request) {
-    ProvisioningRepository repository = request.tx().repository(ProvisioningRepository.class);
+    ProvisioningRepository repository = request.repository(ProvisioningRepository.class);
     return request.caller().canEditPolicy()
             && repository.template(request.partnership()).isPresent()
         ? Optional.of(new SetupTaskState(true, repository.reviewedSentences(request.partnership())))
@@ -27,7 +27,7 @@ public record SetupTaskService(QueryRunner queries) {
   }
 
   private static Optional<SetupTaskState> load(RequestContext request) {
-    ProvisioningRepository repository = request.tx().repository(ProvisioningRepository.class);
+    ProvisioningRepository repository = request.repository(ProvisioningRepository.class);
     return request.caller().canEditPolicy()
         ? Optional.of(
             new SetupTaskState(
@@ -48,7 +48,6 @@ public record SetupTaskService(QueryRunner queries) {
               boolean allowed = request.caller().canEditPolicy() && !request.caller().closed();
               if (allowed) {
                 request
-                    .tx()
                     .repository(ProvisioningRepository.class)
                     .markReviewed(request.partnership(), sentence, request.person(), request.now());
               }

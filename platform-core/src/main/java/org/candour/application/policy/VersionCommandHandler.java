@@ -341,10 +341,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
             .filter(version -> version.version() != changed.version())
             .toList();
     if (!new FrameworkHistory(others).meanings().equals(changed.meanings())) {
-      context
-          .tx()
-          .repository(ListingRepository.class)
-          .expireAll(queries.partnership(), context.now());
+      context.repository(ListingRepository.class).expireAll(queries.partnership(), context.now());
     }
   }
 

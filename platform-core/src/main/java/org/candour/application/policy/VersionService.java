@@ -116,8 +116,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
     FrameworkHistory history = request.data().history();
     return !history.withdrawn().isEmpty()
         && history.versions().stream()
-            .anyMatch(
-                framework -> framework.inForceFrom().isAfter(LondonTime.dayOf(request.now())));
+            .anyMatch(framework -> framework.inForceFrom().isAfter(request.today()));
   }
 
   /** Counts, for the business unit, the questions whose meaning the latest version leaves open. */

@@ -104,7 +104,6 @@ record AuditForms(RequestContext request, AuditView view) {
     List<CaseRow> earlier =
         new ArrayList<>(
             request
-                .tx()
                 .repository(MatterRepository.class)
                 .ofType(request.partnership(), view.review().type().id())
                 .stream()
@@ -175,7 +174,6 @@ record AuditForms(RequestContext request, AuditView view) {
         .forEach(
             row ->
                 request
-                    .tx()
                     .repository(ErasureRepository.class)
                     .deleteDraftAnswer(request.partnership(), key(agency), row.field()));
   }
@@ -199,6 +197,6 @@ record AuditForms(RequestContext request, AuditView view) {
   }
 
   private DraftReturnRepository drafts() {
-    return request.tx().repository(DraftReturnRepository.class);
+    return request.repository(DraftReturnRepository.class);
   }
 }

@@ -86,8 +86,7 @@ final class AuditReportDrafter {
             .filter(UrgentConcern::isOpen)
             .count();
     AuditReportDrafter drafter = new AuditReportDrafter(view, step, entries, openConcerns);
-    Authority authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority authority = request.authority();
     boolean owner =
         step.step()
             .owner()

@@ -25,7 +25,6 @@ import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.audit.UrgentConcern;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.text.NameComparator;
-import org.candour.engine.validation.Authority;
 
 /**
  * An audit as one reader may see it.
@@ -81,11 +80,7 @@ public record AuditView(
       RequestContext request, CaseView view, ReviewStatus review, Audit audit) {
     Caller caller = request.caller();
     boolean lead =
-        Audit.isLead(
-            request.person(),
-            review.type(),
-            view.framework(),
-            Authority.at(request.now(), request.data().history(), request.data().appointments()));
+        Audit.isLead(request.person(), review.type(), view.framework(), request.authority());
     Optional<StepStatus> returns = review.step(audit.rules().returns());
     List<Party> all =
         returns.stream()

@@ -37,7 +37,6 @@ import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.learning.Course;
@@ -217,7 +216,7 @@ record LearningCommandHandler(
                     command.attended().stream().distinct().toList())));
     EventTime when = journal().meeting(command.meeting()).orElseThrow().details().startsAt();
     CommandContext dated =
-        when.day().isBefore(LondonTime.dayOf(context.now()))
+        when.day().isBefore(context.today())
             ? new CommandContext(
                 context.request(),
                 new CommandOptions(
@@ -296,8 +295,7 @@ record LearningCommandHandler(
 
   /** The business unit completes another owner's step as a report, but never out of order. */
   private CommandContext senderContext(ReviewStatus review, StepStatus step) {
-    Authority authority =
-        Authority.at(context.now(), context.data().history(), context.data().appointments());
+    Authority authority = context.authority();
     Framework version = context.data().history().version(review.version()).orElseThrow();
     CommandOptions options = context.options();
     if (options.basis() != EntryBasis.ACT
@@ -350,7 +348,6 @@ record LearningCommandHandler(
       throw refusal(Reason.input("item", "That comment is not part of this survey."));
     }
     context
-        .tx()
         .repository(SurveyRepository.class)
         .removeAnswer(
             context.partnership(),

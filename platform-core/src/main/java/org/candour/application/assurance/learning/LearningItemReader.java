@@ -60,7 +60,6 @@ record LearningItemReader(RequestContext request) {
 
   private List<CaseRow> casesWithFindings(AccessScope scope) {
     return request
-        .tx()
         .repository(LearningRepository.class)
         .casesWithFindings(request.partnership(), scope);
   }

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.learning.Themes;
-import org.candour.domain.time.LondonTime;
 import org.jspecify.annotations.Nullable;
 
 /** Searches the findings and recommendations that the caller may see, for one request. */
@@ -27,7 +26,7 @@ final class LearningSearch {
 
   LearningSearch(RequestContext request) {
     this.request = request;
-    this.themes = request.data().history().themes(LondonTime.dayOf(request.now()));
+    this.themes = request.data().history().themes(request.today());
   }
 
   Themes themes() {

@@ -39,8 +39,7 @@ final class SharedLearningReader {
 
   SharedLearningReader(RequestContext request) {
     this.request = request;
-    this.authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    this.authority = request.authority();
   }
 
   List<SharedLearning> of(CaseRow row) {

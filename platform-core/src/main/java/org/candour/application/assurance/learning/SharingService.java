@@ -31,7 +31,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.LondonTime;
 
 /** Lets agencies read and answer bulletins and learning events without opening their cases. */
 public record SharingService(CommandRunner runner, QueryRunner queries) {
@@ -142,7 +141,7 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static LearningRepository repository(RequestContext request) {
-    return request.tx().repository(LearningRepository.class);
+    return request.repository(LearningRepository.class);
   }
 
   public Outcome<SharedLearning> execute(
@@ -193,7 +192,7 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
                           LearningEvent.BRIEFED, LearningCommandHandler.text(confirm.briefed())))));
     } else if (item.canManage()) {
       new LearningNotifier(MailEnqueuer.of(request))
-          .remind(row.id(), item.id(), item.awaited(), LondonTime.dayOf(request.now()).toString());
+          .remind(row.id(), item.id(), item.awaited(), request.today().toString());
     } else {
       throw LearningCommandHandler.refusal(
           Reason.authority("Only people who can read the whole review can send reminders."));

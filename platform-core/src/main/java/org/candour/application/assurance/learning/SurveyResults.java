@@ -10,7 +10,6 @@ import org.candour.application.common.store.learning.SurveyRepository;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.learning.SurveyAudience;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.learning.Course;
 import org.candour.engine.learning.SurveySchedule;
@@ -42,7 +41,7 @@ public record SurveyResults(
 
   static SurveyResults of(RequestContext request, String caseId, Course course, StepStatus step) {
     SurveyAudience audience = step.step().items().survey().orElseThrow();
-    SurveyRepository repository = request.tx().repository(SurveyRepository.class);
+    SurveyRepository repository = request.repository(SurveyRepository.class);
     SurveyRepository.Survey survey = new SurveyRepository.Survey(caseId, course.review(), audience);
     Set<Long> replied = repository.replied(request.partnership(), survey);
     Set<Long> recipients = new HashSet<>(course.recipients(audience).keySet());
@@ -55,12 +54,10 @@ public record SurveyResults(
         audience,
         step,
         course.sendings(audience).stream().map(entry -> entry.metadata().happened().day()).toList(),
-        new SurveySchedule(course, step).next(LondonTime.dayOf(request.now())),
+        new SurveySchedule(course, step).next(request.today()),
         recipients.size(),
         replied.size(),
-        course
-            .questions(audience, request.data().history(), LondonTime.dayOf(request.now()))
-            .stream()
+        course.questions(audience, request.data().history(), request.today()).stream()
             .map(question -> result(question, answers))
             .toList());
   }

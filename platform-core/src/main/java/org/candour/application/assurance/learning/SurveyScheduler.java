@@ -67,8 +67,8 @@ record SurveyScheduler(CommandRunner runner, QueryRunner queries, CaseFollowUp f
         || LocalTime.ofInstant(context.now(), LondonTime.LONDON).isBefore(EARLIEST_TIME)) {
       return List.of();
     }
-    LocalDate settled = LondonTime.dayOf(context.now()).minusDays(SurveySchedule.LAST_REMINDER_DAY);
-    MatterRepository matters = context.tx().repository(MatterRepository.class);
+    LocalDate settled = context.today().minusDays(SurveySchedule.LAST_REMINDER_DAY);
+    MatterRepository matters = context.repository(MatterRepository.class);
     return context.data().history().versions().stream()
         .flatMap(framework -> framework.matterTypes().stream())
         .filter(Course::isCourse)
@@ -96,8 +96,7 @@ record SurveyScheduler(CommandRunner runner, QueryRunner queries, CaseFollowUp f
     List<Due> due = new ArrayList<>();
     for (StepStatus step : matter.steps()) {
       Optional<SurveyAudience> audience = step.step().items().survey();
-      if (audience.isEmpty()
-          || !new SurveySchedule(course, step).isDue(LondonTime.dayOf(context.now()))) {
+      if (audience.isEmpty() || !new SurveySchedule(course, step).isDue(context.today())) {
         continue;
       }
       SurveyRepository.Survey survey =

@@ -38,7 +38,6 @@ record DiaryHandler(CommandContext context) {
         .flatMap(
             type ->
                 request
-                    .tx()
                     .repository(MatterRepository.class)
                     .ofType(request.partnership(), type.id())
                     .stream())

@@ -27,7 +27,6 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.text.FrameworkNames;
-import org.candour.engine.validation.Authority;
 
 /** An audit's matter that the caller can open, with the rules on who sees its unsubmitted parts. */
 record ScrutinyAudit(
@@ -51,7 +50,6 @@ record ScrutinyAudit(
         .flatMap(
             type ->
                 request
-                    .tx()
                     .repository(MatterRepository.class)
                     .ofType(request.partnership(), type)
                     .stream())
@@ -60,10 +58,6 @@ record ScrutinyAudit(
             Comparator.comparing(CaseRow::openedAt).thenComparing(CaseRow::reference).reversed())
         .flatMap(row -> request.open(row).flatMap(opened -> of(request, opened)).stream())
         .toList();
-  }
-
-  static Authority authority(RequestContext request) {
-    return Authority.at(request.now(), request.data().history(), request.data().appointments());
   }
 
   String reference() {
@@ -90,7 +84,7 @@ record ScrutinyAudit(
   }
 
   private boolean holdsPost(PersonId person) {
-    return authority(request).audits(person, review.type());
+    return request.authority().audits(person, review.type());
   }
 
   /** Returns the sample if the caller drew it and still holds the post. */
@@ -262,7 +256,7 @@ record ScrutinyAudit(
 
   private String progress(ActionStatus action) {
     if (action.state().isOutstanding()) {
-      boolean overdue = action.isOverdue(LondonTime.dayOf(request.now()));
+      boolean overdue = action.isOverdue(request.today());
       return (overdue ? "overdue since " : "due ")
           + LondonTime.format(action.dates().binding())
           + (action.state().waits() ? ", awaiting sign-off" : "");

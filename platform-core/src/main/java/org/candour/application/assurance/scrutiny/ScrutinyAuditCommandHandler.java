@@ -161,7 +161,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
 
   /** Closing such a case to the auditor would hold up the review. */
   private boolean hasOpenTask(SampledCase sampled) {
-    Set<String> posts = ScrutinyAudit.authority(context.request()).postsOf(context.person());
+    Set<String> posts = context.request().authority().postsOf(context.person());
     return sampled.loaded().assessment().all().stream()
         .flatMap(review -> review.steps().stream())
         .anyMatch(

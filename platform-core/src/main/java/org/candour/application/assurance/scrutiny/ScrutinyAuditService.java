@@ -30,7 +30,6 @@ import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.engine.validation.Authority;
 
@@ -62,7 +61,7 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static String findOrOpen(CommandContext context, String typeId) {
-    Authority authority = ScrutinyAudit.authority(context.request());
+    Authority authority = context.request().authority();
     ReviewType type =
         context
             .caller()
@@ -78,8 +77,7 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
         return audit.reference();
       }
     }
-    return open(context, type, type.name() + ", " + LondonTime.dayOf(context.now()).getYear())
-        .reference();
+    return open(context, type, type.name() + ", " + context.today().getYear()).reference();
   }
 
   static CaseRow open(CommandContext context, ReviewType type, String title) {

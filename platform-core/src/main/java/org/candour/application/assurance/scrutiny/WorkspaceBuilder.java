@@ -51,7 +51,7 @@ record WorkspaceBuilder(RequestContext request) {
 
   private List<ScrutinyWorkspace.Task> tasks(List<ScrutinyAuditView> audits) {
     Framework framework = request.caller().framework();
-    Authority authority = ScrutinyAudit.authority(request);
+    Authority authority = request.authority();
     Set<String> posts = authority.postsOf(request.person());
     Map<String, Optional<BodyView>> bodies = new HashMap<>();
     RecurringDutyCalculator calculator =
@@ -174,7 +174,7 @@ record WorkspaceBuilder(RequestContext request) {
       String name,
       String about,
       Optional<LocalDate> due) {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     long late =
         due.filter(today::isAfter)
             .map(

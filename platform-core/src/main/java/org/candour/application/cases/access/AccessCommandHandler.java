@@ -23,7 +23,6 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
@@ -164,8 +163,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
   /** A blind audit is listed only once its author can no longer end it themselves. */
   private List<AccessView.Excluded> excluded(
       RequestContext.OpenedCase opened, AccessRecord record) {
-    Authority today =
-        Authority.at(context().now(), context().data().history(), context().data().appointments());
+    Authority today = context().data().authorityAt(context().now());
     return record.excluded().entrySet().stream()
         .filter(
             entry ->
@@ -225,7 +223,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
   }
 
   private String name(PersonId person) {
-    return PersonNames.nameOf(context().data().names(), person);
+    return context().data().nameOf(person);
   }
 
   private String capacity(PersonId person) {

@@ -15,7 +15,6 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.PersonRow;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.access.Parties;
 import org.candour.engine.participants.AccessManagementRights;
@@ -33,7 +32,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
 
   /** Returns the agencies for which the person may name representatives. */
   List<AgencyRepresentatives> namedBy(PersonId person) {
-    Authority authority = authority();
+    Authority authority = request.authority();
     return toViews(
         new AccessManagementRights(
                 request.caller().framework(), authority, opened.assessment(), person)
@@ -46,7 +45,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
    * write its return. The business unit and the scrutineer cannot.
    */
   List<AgencyRepresentatives> all() {
-    Authority authority = authority();
+    Authority authority = request.authority();
     Predicate<String> mayRespond =
         person -> authority.partnershipWidePost(new PersonId(person)).isEmpty();
     return toViews(request.caller().framework().knownAgencies(), true).stream()
@@ -73,10 +72,6 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
         .map(agency -> of(agency, parties, recentContacts))
         .sorted(Comparator.comparing(AgencyRepresentatives::name, NameComparator.UK))
         .toList();
-  }
-
-  private Authority authority() {
-    return Authority.at(request.now(), request.data().history(), request.data().appointments());
   }
 
   private AgencyRepresentatives of(
@@ -119,7 +114,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
       List<PersonId> people,
       List<PersonId> standIns,
       RecentContactFinder recentContacts) {
-    Set<PersonId> contacts = new AgencyStandIns(authority()).contacts(agency);
+    Set<PersonId> contacts = new AgencyStandIns(request.authority()).contacts(agency);
     return people.stream()
         .filter(contacts::contains)
         .findFirst()
@@ -135,7 +130,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
 
   /** Returns the people with a role at the agency today. Scrutineers represent no agency. */
   private List<PersonId> peopleOf(String agency) {
-    Authority authority = authority();
+    Authority authority = request.authority();
     return authority
         .appointments()
         .on(authority.day())
@@ -148,7 +143,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
 
   private Stream<Representative> toViews(
       Stream<PersonId> persons, Representatives part, List<PersonId> people) {
-    LocalDate day = authority().day();
+    LocalDate day = request.authority().day();
     return persons.map(
         person ->
             new Representative(
@@ -177,6 +172,6 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
               .orElse("A colleague")
           + " (invited)";
     }
-    return PersonNames.nameOf(request.data().names(), person);
+    return request.data().nameOf(person);
   }
 }

@@ -156,7 +156,6 @@ record AttachFileHandler(
       sequence = opened.journal().entries().size() + 1L;
     }
     if (!context
-        .tx()
         .repository(FileRepository.class)
         .attach(context.partnership(), upload.id(), subject, sequence)) {
       throw new IllegalStateException("Uploaded file not found");

@@ -98,7 +98,6 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
     return keys.flatMap(
         secret ->
             request
-                .tx()
                 .repository(FileTextRepository.class)
                 .find(request.partnership(), Form.CONTENT, file)
                 .map(text -> decrypt(text, secret.of(request.partnership()))));

@@ -244,7 +244,7 @@ public class AttachmentService {
   public static List<FileView> files(
       RequestContext request, String subject, List<JournalEntry> journal) {
     Map<String, FileRow> rows =
-        request.tx().repository(FileRepository.class).of(request.partnership(), subject).stream()
+        request.repository(FileRepository.class).of(request.partnership(), subject).stream()
             .collect(Collectors.toMap(FileRow::id, Function.identity()));
     return FileView.in(journal, rows, request.data().names());
   }

@@ -158,7 +158,6 @@ public record ReferralFileStore(PartnershipId partnership, Store store, FileStor
               Optional.empty());
       handler.append(row, loaded.journal(), List.of(attached));
       if (!context
-          .tx()
           .repository(FileRepository.class)
           .attach(
               context.partnership(),
@@ -178,10 +177,7 @@ public record ReferralFileStore(PartnershipId partnership, Store store, FileStor
   /** Describes a file, with the result of its virus scan. */
   public static FileView view(RequestContext request, ReferralFile file, Instant received) {
     Optional<FileRow> row =
-        request
-            .tx()
-            .repository(FileRepository.class)
-            .find(request.partnership(), file.stored().id());
+        request.repository(FileRepository.class).find(request.partnership(), file.stored().id());
     return new FileView(
         0,
         file.stored(),

@@ -137,7 +137,6 @@ public record MatterService(CaseService cases, QueryRunner queries) {
   /** Returns the matters that the caller has access to, newest first. */
   public static List<CaseRow> accessible(RequestContext request) {
     return request
-        .tx()
         .repository(MatterRepository.class)
         .accessibleTo(request.partnership(), AccessScope.of(request.accessProfile()));
   }
@@ -165,8 +164,7 @@ public record MatterService(CaseService cases, QueryRunner queries) {
         || type.matter().orElseThrow().holdsMeetingActions()) {
       return false;
     }
-    Authority today =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority today = request.authority();
     Owner.ResolutionContext seats = today.seats(caller.framework(), Facts.none());
     return caller.inBusinessUnit()
         || type.referral().by().stream()

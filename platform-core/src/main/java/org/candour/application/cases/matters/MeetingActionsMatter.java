@@ -16,7 +16,6 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.MatterAnswers;
 
 /** Finds or opens the matter that holds the actions from one body's meetings in one year. */
@@ -32,7 +31,6 @@ public record MeetingActionsMatter(CommandContext context) {
     Framework framework = context.caller().framework();
     ReviewType type = typeIn(framework).orElseThrow(MeetingActionsMatter::notInPolicy);
     return context
-        .tx()
         .repository(MatterRepository.class)
         .ofType(context.partnership(), type.id())
         .stream()
@@ -51,7 +49,7 @@ public record MeetingActionsMatter(CommandContext context) {
             MatterType.GROUP,
             new Value.NotKnown(),
             MatterType.YEAR,
-            new Value.Whole(LondonTime.dayOf(context.now()).getYear())));
+            new Value.Whole(context.today().getYear())));
   }
 
   /** Returns the type of matter that holds meeting actions, if the policy has one. */

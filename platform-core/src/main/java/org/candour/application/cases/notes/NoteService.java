@@ -108,7 +108,6 @@ public record NoteService(QueryRunner queries) {
           PrivateNote note =
               new PrivateNote(id, text.strip(), request.now(), by, by.isPresent() && done);
           request
-              .tx()
               .repository(NoteRepository.class)
               .put(
                   request.partnership(),
@@ -133,7 +132,6 @@ public record NoteService(QueryRunner queries) {
   public static List<PrivateTask> tasks(RequestContext request) {
     AccessScope scope = AccessScope.of(request.accessProfile());
     return request
-        .tx()
         .repository(NoteRepository.class)
         .tasks(request.partnership(), scope, Integer.MAX_VALUE)
         .stream()

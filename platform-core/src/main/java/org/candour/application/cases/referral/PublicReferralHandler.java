@@ -46,7 +46,7 @@ final class PublicReferralHandler {
     this.context = context;
     this.cases = cases;
     this.journal = PartnershipJournal.of(context.request()).journal();
-    this.referrals = context.tx().repository(PublicReferralRepository.class);
+    this.referrals = context.repository(PublicReferralRepository.class);
   }
 
   void turn(boolean on) {
@@ -214,7 +214,6 @@ final class PublicReferralHandler {
                   : "No conflict of interest is recorded for that person on this referral."));
     }
     context
-        .tx()
         .repository(ReferralAccessRepository.class)
         .setConflict(
             context.partnership(), row.reference(), command.person(), command.conflicted());

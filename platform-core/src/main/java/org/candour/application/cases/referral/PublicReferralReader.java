@@ -25,7 +25,6 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 
 /** Reads the public referrals that the caller can open. Any other seems not to exist. */
 public record PublicReferralReader(RequestContext request, ReferralAccess access) {
@@ -34,7 +33,7 @@ public record PublicReferralReader(RequestContext request, ReferralAccess access
   }
 
   private PublicReferralRepository referrals() {
-    return request.tx().repository(PublicReferralRepository.class);
+    return request.repository(PublicReferralRepository.class);
   }
 
   public List<PublicReferralRow> inStates(State... states) {
@@ -81,9 +80,7 @@ public record PublicReferralReader(RequestContext request, ReferralAccess access
   }
 
   private String nameOf(PersonId person) {
-    return person.equals(Actor.SERVICE.person())
-        ? "Candour"
-        : PersonNames.nameOf(request.data().names(), person);
+    return person.equals(Actor.SERVICE.person()) ? "Candour" : request.data().nameOf(person);
   }
 
   /**
@@ -148,7 +145,7 @@ public record PublicReferralReader(RequestContext request, ReferralAccess access
         row.decided()
             .flatMap(PublicReferralRow.Decided::caseId)
             .filter(request::hasAccess)
-            .flatMap(id -> request.tx().cases().byId(request.partnership(), id))
+            .flatMap(id -> request.caseById(id))
             .map(CaseRow::reference),
         content.isPresent()
             && new PublicReferralNotifier(MailEnqueuer.of(request)).isUnreached(row.reference()),

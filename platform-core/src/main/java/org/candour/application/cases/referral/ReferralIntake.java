@@ -40,7 +40,6 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.cases.PublicReferralRules;
-import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.proof.ByteString;
@@ -136,7 +135,7 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
   }
 
   private PersonId businessUnitMember() {
-    return Authority.at(now, data.history(), data.appointments()).businessUnitMembers().stream()
+    return data.authorityAt(now).businessUnitMembers().stream()
         .min(Comparator.comparing(PersonId::value))
         .orElseThrow(this::unavailable);
   }

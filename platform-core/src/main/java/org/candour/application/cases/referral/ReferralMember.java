@@ -11,8 +11,6 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.family.CasePeople;
 import org.candour.engine.text.NameComparator;
 
@@ -28,7 +26,7 @@ public record ReferralMember(
   /** Returns the current members, by name. */
   static List<ReferralMember> all(
       RequestContext request, SentReferral sent, CasePeople people, List<PersonId> conflicts) {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     List<List<String>> answers =
         sent.parts().stream()
             .flatMap(part -> part.answers().stream())
@@ -40,7 +38,7 @@ public record ReferralMember(
         .distinct()
         .map(
             person -> {
-              String name = PersonNames.nameOf(request.data().names(), person);
+              String name = request.data().nameOf(person);
               return new ReferralMember(
                   person,
                   name,

@@ -335,7 +335,7 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
 
     List<JournalEntry> entries =
         new CaseCommandHandler(followUp()).append(opened.row(), opened.journal(), events).entries();
-    FileRepository files = context.tx().repository(FileRepository.class);
+    FileRepository files = context.repository(FileRepository.class);
     for (JournalEntry entry : entries.subList(opened.journal().entries().size(), entries.size())) {
       entry
           .event()

@@ -20,7 +20,6 @@ import org.candour.application.people.EnrolledContact;
 import org.candour.application.people.organisations.OrganisationContact;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.text.NameComparator;
@@ -106,9 +105,7 @@ final class RequestReceiptBuilder {
     return new RequestReceipt.Delivery(
         agency,
         context.caller().framework().register().agencyName(agency),
-        recipients.stream()
-            .map(person -> PersonNames.nameOf(context.data().names(), person))
-            .toList(),
+        recipients.stream().map(person -> context.data().nameOf(person)).toList(),
         emailsSent() ? invited.stream().map(OrganisationContact::name).toList() : List.of(),
         respondents.mailbox().filter(address -> sends),
         respondents,

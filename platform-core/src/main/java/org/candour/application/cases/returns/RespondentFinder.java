@@ -14,7 +14,6 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.assessment.CaseFile;
@@ -32,8 +31,7 @@ final class RespondentFinder {
   RespondentFinder(RequestContext request, CaseRow row) {
     this.request = request;
     this.loaded = request.data().cases().load(row, request.now());
-    this.authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    this.authority = request.authority();
     this.access = Engine.accessChecker(loaded.caseFile(), loaded.assessment());
     this.contacts = new AgencyContacts(request);
   }
@@ -57,7 +55,7 @@ final class RespondentFinder {
         request.data().directory().find(agency),
         ContactConflict.in(loaded.caseFile(), loaded.assessment()).stream()
             .filter(conflict -> conflict.of().agency().equals(agency))
-            .map(conflict -> PersonNames.nameOf(request.data().names(), conflict.person()))
+            .map(conflict -> request.data().nameOf(conflict.person()))
             .distinct()
             .toList());
   }

@@ -33,7 +33,6 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
 
   private Optional<ReturnApprovalRow> approvalRequest() {
     return context
-        .tx()
         .repository(DraftReturnRepository.class)
         .findApproval(context.partnership(), returnKey());
   }
@@ -108,7 +107,7 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
   }
 
   private void put(ReturnApprovalRow row) {
-    context.tx().repository(DraftReturnRepository.class).putApproval(context.partnership(), row);
+    context.repository(DraftReturnRepository.class).putApproval(context.partnership(), row);
   }
 
   /** Sends the task assignment email, because the agency's task has passed to this person. */

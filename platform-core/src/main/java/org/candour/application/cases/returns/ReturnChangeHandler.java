@@ -27,12 +27,10 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.people.WorkEmailAddress;
-import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
 
 /** Carries out one change to an agency's request within a transaction. */
@@ -189,11 +187,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
     context.requireKnownPerson(person);
     return name(
         new EnrolledContact(
-            change.agency(),
-            person,
-            PersonNames.nameOf(context.data().names(), person),
-            false,
-            Optional.empty()),
+            change.agency(), person, context.data().nameOf(person), false, Optional.empty()),
         change.mailServer());
   }
 
@@ -205,7 +199,9 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
   private ReturnChangeService.NamedContact name(EnrolledContact contact, boolean mailServer) {
     CommandContext current = plain().reloaded();
     RequestContext.OpenedCase opened = current.openCase(reference);
-    if (Authority.at(current.now(), current.data().history(), current.data().appointments())
+    if (current
+        .data()
+        .authorityAt(current.now())
         .partnershipWidePost(contact.person())
         .isPresent()) {
       throw RollbackException.refused(

@@ -132,7 +132,6 @@ record ReturnCommandHandler(
 
   private boolean put(String field, int number, Value value) {
     return context
-        .tx()
         .repository(DraftReturnRepository.class)
         .put(
             context.partnership(),
@@ -169,7 +168,6 @@ record ReturnCommandHandler(
                     Optional.empty())));
     if (!selfContained || duty.agreedFirst()) {
       context
-          .tx()
           .repository(DraftReturnRepository.class)
           .remove(context.partnership(), at.of(opened.row().id()));
     }

@@ -186,8 +186,7 @@ final class ReturnRequestHandler {
   /** A colleague of the step's owner in the business unit completes it as a report. */
   private void complete(StepStatus requestStep, Map<String, Value> answers) {
     RequestContext.OpenedCase opened = open();
-    Authority authority =
-        Authority.at(context.now(), context.data().history(), context.data().appointments());
+    Authority authority = context.authority();
     Framework version = context.data().history().version(review().version()).orElseThrow();
     boolean owns =
         requestStep

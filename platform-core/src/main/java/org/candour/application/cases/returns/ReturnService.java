@@ -25,7 +25,6 @@ import org.candour.application.common.store.returns.DraftReturnRepository;
 import org.candour.application.common.store.returns.ReturnApprovalRow;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.messaging.mail.OutboxRow;
-import org.candour.domain.tenancy.PersonNames;
 
 /**
  * Reads and writes agency returns. Until it is submitted, a return is visible only to people at
@@ -92,11 +91,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static Map<String, Instant> lastEmailed(RequestContext request, String caseId) {
-    return request
-        .tx()
-        .repository(OutboxRepository.class)
-        .sent(request.partnership(), caseId)
-        .stream()
+    return request.repository(OutboxRepository.class).sent(request.partnership(), caseId).stream()
         .collect(
             Collectors.toMap(
                 OutboxRow::about, OutboxRow::queuedAt, BinaryOperator.maxBy(naturalOrder())));
@@ -113,7 +108,6 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
   /** Like {@link #pendingApprovals(TenantUser)}, within an existing request. */
   public static List<PendingReturnApproval> pendingApprovals(RequestContext request) {
     return request
-        .tx()
         .repository(DraftReturnRepository.class)
         .approvalsInvolving(request.partnership(), request.person())
         .stream()
@@ -128,8 +122,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
     if (manager && handedBack) {
       return Optional.empty();
     }
-    Optional<CaseRow> caseRow =
-        request.tx().cases().byId(request.partnership(), row.of().subject());
+    Optional<CaseRow> caseRow = request.caseById(row.of().subject());
     if (caseRow.isEmpty()) {
       return Optional.empty();
     }
@@ -146,8 +139,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
   private static String statusForAuthor(RequestContext request, ReturnApprovalRow row) {
     return row.handedBack().isPresent()
         ? "your return needs changes"
-        : "your return is waiting for approval by "
-            + PersonNames.nameOf(request.data().names(), row.manager());
+        : "your return is waiting for approval by " + request.data().nameOf(row.manager());
   }
 
   /** Saves, submits or withdraws a return. */

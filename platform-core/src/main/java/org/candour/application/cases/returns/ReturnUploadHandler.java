@@ -31,7 +31,6 @@ import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
-import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.UploadedReturn;
@@ -146,7 +145,6 @@ record ReturnUploadHandler(
                         .map(question -> FileEvent.VersionOf.next(question.field().id()))))
             .sequence();
     if (!context
-        .tx()
         .repository(FileRepository.class)
         .attach(context.partnership(), file.stored().id(), view.inCase().id(), sequence)) {
       throw RollbackException.refused(ReturnUploadService.EXPIRED);
@@ -205,7 +203,7 @@ record ReturnUploadHandler(
     EventTime received =
         command
             .received()
-            .filter(day -> !day.equals(LondonTime.dayOf(context.now())))
+            .filter(day -> !day.equals(context.today()))
             .<EventTime>map(OnDate::new)
             .orElse(new AtInstant(context.now()));
     JournalEntry entry =
@@ -229,7 +227,7 @@ record ReturnUploadHandler(
     }
     // The business unit cannot see a draft, so it ends only one that would stay in a manager's
     // tasks.
-    DraftReturnRepository drafts = context.tx().repository(DraftReturnRepository.class);
+    DraftReturnRepository drafts = context.repository(DraftReturnRepository.class);
     ReturnKey key = view.locator().of(view.inCase().id());
     if (!view.isOnBehalf() || drafts.findApproval(context.partnership(), key).isPresent()) {
       drafts.remove(context.partnership(), key);

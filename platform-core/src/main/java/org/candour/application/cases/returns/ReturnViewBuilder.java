@@ -16,7 +16,6 @@ import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -126,7 +125,6 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
 
   private Optional<ReturnView.Approval> approval(ReturnLocator locator) {
     return request
-        .tx()
         .repository(DraftReturnRepository.class)
         .findApproval(request.partnership(), locator.of(opened.row().id()))
         .map(
@@ -165,7 +163,6 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
 
   private List<DraftAnswerRow> draft(ReturnLocator locator) {
     return request
-        .tx()
         .repository(DraftReturnRepository.class)
         .of(request.partnership(), locator.of(opened.row().id()));
   }
@@ -180,7 +177,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private String name(PersonId person) {
-    return PersonNames.nameOf(request.data().names(), person);
+    return request.data().nameOf(person);
   }
 
   /** Returns the agency's submission, unless it was withdrawn or the step has to be repeated. */

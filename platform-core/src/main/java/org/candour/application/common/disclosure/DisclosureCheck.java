@@ -246,7 +246,6 @@ public final class DisclosureCheck {
 
   private Optional<PublicReferralRow> referral(String reference) {
     return request
-        .tx()
         .repository(PublicReferralRepository.class)
         .find(request.partnership(), reference);
   }

@@ -141,7 +141,6 @@ public record DisclosureGate(CommandContext context) {
     String id = entry.subject().id();
     boolean ofBody = entry.subject().kind() == JournalSubject.Kind.BODY;
     context
-        .tx()
         .repository(DisclosureRepository.class)
         .add(
             context.partnership(),

@@ -16,7 +16,7 @@ public record MatchedRecord(String reference, boolean referral, String accessLog
   /** Follows an accepted referral to its case. Empty if the caller may not read it. */
   static Optional<MatchedRecord> open(RequestContext request, String id) {
     Optional<PublicReferralRow> referral =
-        request.tx().repository(PublicReferralRepository.class).find(request.partnership(), id);
+        request.repository(PublicReferralRepository.class).find(request.partnership(), id);
     Optional<String> caseId =
         referral.isEmpty()
             ? Optional.of(id)
@@ -24,7 +24,7 @@ public record MatchedRecord(String reference, boolean referral, String accessLog
     if (caseId.isPresent()) {
       return caseId
           .filter(request::hasAccess)
-          .flatMap(found -> request.tx().cases().byId(request.partnership(), found))
+          .flatMap(found -> request.caseById(found))
           .map(row -> new MatchedRecord(row.reference(), false, row.id()));
     }
     return referral

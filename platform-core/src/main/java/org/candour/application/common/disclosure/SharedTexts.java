@@ -298,7 +298,7 @@ public final class SharedTexts {
         events(BusinessEvent.ItemRaised.class)
             .filter(raised -> raised.item().equals(item) || raised.equals(entry.event()))
             .flatMap(raised -> raised.caseId().stream())
-            .flatMap(id -> request.tx().cases().byId(request.partnership(), id).stream());
+            .flatMap(id -> request.caseById(id).stream());
     Stream<CaseRow> sampled =
         journal.stream()
             .filter(
@@ -388,7 +388,7 @@ public final class SharedTexts {
   }
 
   private boolean awaitsCheck(JournalEntry entry) {
-    return request.tx().repository(DisclosureRepository.class).tasks(request.partnership()).stream()
+    return request.repository(DisclosureRepository.class).tasks(request.partnership()).stream()
         .anyMatch(
             task ->
                 task.subject().equals(entry.subject().id()) && task.sequence() == entry.sequence());

@@ -48,7 +48,7 @@ public final class ReferralAccess {
 
   public ReferralAccess(PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
     this.in = new ReferralSource(partnership, tx, data, now);
-    this.authority = Authority.at(now, data.history(), data.appointments());
+    this.authority = data.authorityAt(now);
   }
 
   public static ReferralAccess of(RequestContext request) {

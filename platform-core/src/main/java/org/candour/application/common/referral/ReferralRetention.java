@@ -27,7 +27,7 @@ public record ReferralRetention(RequestContext request) {
   }
 
   public boolean isDue(PublicReferralRow row) {
-    return !row.held() && status(row).isExpired(LondonTime.dayOf(request.now()));
+    return !row.held() && status(row).isExpired(request.today());
   }
 
   /** Returns the entry of the hold in force, as a case would have it. */

@@ -10,7 +10,6 @@ import org.candour.domain.body.Agency;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -80,7 +79,7 @@ public record Caller(
         .isPresent()) {
       return Optional.empty();
     }
-    Authority authority = Authority.at(now, data.history(), data.appointments());
+    Authority authority = data.authorityAt(now);
     List<Appointment> held = authority.appointments().heldBy(user.person(), authority.day());
     return authority
         .framework()
@@ -89,7 +88,7 @@ public record Caller(
             f ->
                 new Caller(
                     user,
-                    PersonNames.nameOf(data.names(), user.person()),
+                    data.nameOf(user.person()),
                     CapacityFormatter.all(held, f),
                     authority.appointments().agenciesOf(user.person(), authority.day()),
                     authority.isBusinessUnit(user.person()),

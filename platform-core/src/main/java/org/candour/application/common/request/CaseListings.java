@@ -14,7 +14,6 @@ import org.candour.application.common.store.CaseListing;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ListingRepository;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.access.AccessSnapshot;
@@ -76,7 +75,7 @@ public record CaseListings(RequestContext request) {
     return request
         .data()
         .history()
-        .on(LondonTime.dayOf(request.now()))
+        .on(request.today())
         .filter(
             framework ->
                 listed.access().awaitsDeclaration(request.accessProfile(), framework.access()))
@@ -129,6 +128,6 @@ public record CaseListings(RequestContext request) {
   }
 
   private ListingRepository repository() {
-    return request.tx().repository(ListingRepository.class);
+    return request.repository(ListingRepository.class);
   }
 }

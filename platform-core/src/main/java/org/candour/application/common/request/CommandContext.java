@@ -1,6 +1,7 @@
 package org.candour.application.common.request;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.proof.ByteString;
@@ -62,6 +64,19 @@ public record CommandContext(RequestContext request, CommandOptions options, Fil
 
   public PersonId person() {
     return request.person();
+  }
+
+  public LocalDate today() {
+    return request.today();
+  }
+
+  /** Returns who is in the business unit, and who scrutinises, now. */
+  public Authority authority() {
+    return request.authority();
+  }
+
+  public <R> R repository(Class<R> type) {
+    return request.repository(type);
   }
 
   /** Returns a context that sees the people and organisations this command has added so far. */

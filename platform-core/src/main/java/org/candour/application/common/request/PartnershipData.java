@@ -1,5 +1,6 @@
 package org.candour.application.common.request;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.PersonalValueEraser;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredCalendar;
@@ -32,6 +34,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
@@ -44,6 +47,7 @@ import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.PersonAccounts;
+import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
 import org.candour.proof.ByteString;
 
@@ -74,7 +78,7 @@ public final class PartnershipData {
 
   /** Loads the data in force on the day of the given instant. */
   public PartnershipData(
-      PartnershipId partnership, Store.Tx tx, ReferenceDataCache policies, java.time.Instant now) {
+      PartnershipId partnership, Store.Tx tx, ReferenceDataCache policies, Instant now) {
     this(partnership, tx, policies, policies.referenceData(partnership, tx, now).orElseThrow());
   }
 
@@ -103,7 +107,7 @@ public final class PartnershipData {
   }
 
   /** Returns a new view that includes this transaction's changes to people and organisations. */
-  PartnershipData reloaded(java.time.Instant now) {
+  PartnershipData reloaded(Instant now) {
     return new PartnershipData(
         partnershipId, tx, referenceDataCache, referenceDataCache.uncached(partnershipId, tx, now));
   }
@@ -156,7 +160,7 @@ public final class PartnershipData {
       return days;
     }
     Map<String, List<LocalDate>> all = new HashMap<>();
-    Map<String, List<java.time.Instant>> calendars = tx.meetings().calendar(partnershipId);
+    Map<String, List<Instant>> calendars = tx.meetings().calendar(partnershipId);
     bodies.forEach(
         body ->
             all.put(
@@ -169,8 +173,12 @@ public final class PartnershipData {
     return appointments;
   }
 
+  public Authority authorityAt(Instant moment) {
+    return Authority.at(moment, history, appointments);
+  }
+
   /** Returns a person's access profile, which every list of a page needs again. */
-  AccessProfile accessProfile(PersonId person, java.time.Instant now) {
+  AccessProfile accessProfile(PersonId person, Instant now) {
     return profiles.computeIfAbsent(
         List.of(person, now), key -> Engine.accessProfile(history, appointments, person, now));
   }
@@ -208,6 +216,10 @@ public final class PartnershipData {
     StoredJournal sealed =
         referenceDataCache.sharedJournals().load(partnershipId, subject, id, tx.journals());
     return sealed.entries().isEmpty() ? sealed : withPersonalValues(sealed, id);
+  }
+
+  public StoredJournal bodyJournal(String body) {
+    return journal(JournalSubject.ofBody(body), Ids.ofBody(body));
   }
 
   /** Returns a body's or the partnership's entries as if every personal value had been erased. */
@@ -255,10 +267,7 @@ public final class PartnershipData {
    * @param journal the entries as they were before the erasure
    */
   public void eraseValues(
-      String subject,
-      List<JournalEntry> journal,
-      List<JournalEvent> events,
-      java.time.Instant now) {
+      String subject, List<JournalEntry> journal, List<JournalEvent> events, Instant now) {
     new PersonalValueEraser(partnershipId, tx).remove(subject, journal, events, now);
     cases.erased(subject);
   }
@@ -310,7 +319,7 @@ public final class PartnershipData {
    * meeting are loaded.
    */
   public BodyFile bodyFile(
-      String body, StoredJournal journal, Optional<String> meeting, java.time.Instant now) {
+      String body, StoredJournal journal, Optional<String> meeting, Instant now) {
     Map<String, BodyFile.CaseSummary> cases = new HashMap<>();
     for (JournalEntry entry : journal.entries()) {
       if (entry.event() instanceof ItemListed listed
@@ -332,7 +341,7 @@ public final class PartnershipData {
     return new BodyFile(body, journal.entries(), history, calendar, appointments, cases);
   }
 
-  public BodyFile.CaseSummary summary(String caseId, java.time.Instant now) {
+  public BodyFile.CaseSummary summary(String caseId, Instant now) {
     LoadedCase file = cases.load(caseId, now);
     Assessment assessment = file.assessment();
     return new BodyFile.CaseSummary(
@@ -393,5 +402,10 @@ public final class PartnershipData {
       names = Optional.of(ReferenceDataCache.names(partnershipId, tx));
     }
     return names.get();
+  }
+
+  /** Returns the name, or the id of someone who has none, such as the operator. */
+  public String nameOf(PersonId person) {
+    return PersonNames.nameOf(names(), person);
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.application.common.request;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.TenantUser;
@@ -18,6 +19,7 @@ import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.validation.Authority;
 
 /**
  * The context of one request by a user with a role in a partnership, within one transaction.
@@ -43,6 +45,24 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
     return caller.user().person();
   }
 
+  public LocalDate today() {
+    return LondonTime.dayOf(now);
+  }
+
+  /** Returns who is in the business unit, and who scrutinises, now. */
+  public Authority authority() {
+    return data.authorityAt(now);
+  }
+
+  public <R> R repository(Class<R> type) {
+    return tx.repository(type);
+  }
+
+  /** Finds a case of this partnership. Unlike {@link #open}, it does not check access. */
+  public Optional<CaseRow> caseById(String id) {
+    return tx.cases().byId(partnership(), id);
+  }
+
   /** Returns the caller's roles, as far as they determine access to cases. */
   public AccessProfile accessProfile() {
     return data.accessProfile(person(), now);
@@ -63,11 +83,7 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
 
   /** Returns the current name of a body, or its id if the framework in force does not define it. */
   public String bodyName(String body) {
-    return data.history()
-        .on(LondonTime.dayOf(now))
-        .flatMap(f -> f.body(body))
-        .map(Body::name)
-        .orElse(body);
+    return data.history().on(today()).flatMap(f -> f.body(body)).map(Body::name).orElse(body);
   }
 
   /** A case that the caller has access to, in its current state. */

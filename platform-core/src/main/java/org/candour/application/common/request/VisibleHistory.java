@@ -81,6 +81,6 @@ public record VisibleHistory(RequestContext request) {
   }
 
   private HistoryRepository repository() {
-    return request.tx().repository(HistoryRepository.class);
+    return request.repository(HistoryRepository.class);
   }
 }

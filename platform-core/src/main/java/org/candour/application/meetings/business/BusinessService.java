@@ -15,17 +15,14 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.publication.ReleaseRepository;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.meetings.BodyJournal;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Authority;
 
@@ -83,7 +80,7 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
                 shown ->
                     shown.summary().equals(next.summary()) && shown.files().equals(next.files()))
             .isEmpty(),
-        request.tx().repository(ReleaseRepository.class).page(request.partnership()).isPresent());
+        request.repository(ReleaseRepository.class).page(request.partnership()).isPresent());
   }
 
   /** A possible owner of an action: an agency, or a person in it. */
@@ -117,7 +114,7 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
                       agency.id(),
                       agency.name(),
                       Optional.of(person),
-                      PersonNames.nameOf(request.data().names(), person)))
+                      request.data().nameOf(person)))
           .sorted(Comparator.comparing(ActionOwner::name, NameComparator.UK))
           .forEach(owners::add);
     }
@@ -164,10 +161,7 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
         command,
         options,
         (context, view) ->
-            new BusinessCommandHandler(
-                    context,
-                    view,
-                    context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)))
+            new BusinessCommandHandler(context, view, context.data().bodyJournal(body))
                 .execute(command));
   }
 
@@ -196,8 +190,7 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
       BusinessCommand command,
       BiConsumer<CommandContext, BusinessView> handler) {
     BusinessViewBuilder views = new BusinessViewBuilder(context.request());
-    PartnershipData.StoredJournal journal =
-        context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.StoredJournal journal = context.data().bodyJournal(body);
     BusinessView view = views.of(body, meeting, journal).orElseThrow(BusinessService::notFound);
     if (context.isStale(command, journal.head())) {
       throw new RollbackException(new Outcome.Changed<>(view));

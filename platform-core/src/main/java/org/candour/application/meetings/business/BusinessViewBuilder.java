@@ -10,10 +10,7 @@ import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.Ids;
 import org.candour.domain.journal.BusinessEvent.ItemActionsAgreed;
-import org.candour.domain.journal.JournalSubject;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ActionPlan;
@@ -35,7 +32,7 @@ public record BusinessViewBuilder(RequestContext request) {
    * Returns empty if there is no such meeting, or the caller has no part in the body's meetings.
    */
   public Optional<BusinessView> of(String body, String meeting) {
-    return of(body, meeting, request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)));
+    return of(body, meeting, request.data().bodyJournal(body));
   }
 
   Optional<BusinessView> of(String body, String meeting, PartnershipData.StoredJournal journal) {
@@ -84,9 +81,7 @@ public record BusinessViewBuilder(RequestContext request) {
     if (reads(body)) {
       BusinessAgenda agenda =
           new BusinessAgenda(
-              body,
-              request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries(),
-              request.data().history());
+              body, request.data().bodyJournal(body).entries(), request.data().history());
       ItemContentReader.logAccess(request, agenda.at(meeting).stream().filter(this::isVisible));
     }
   }
@@ -97,7 +92,7 @@ public record BusinessViewBuilder(RequestContext request) {
   }
 
   Authority authority() {
-    return Authority.at(request.now(), request.data().history(), request.data().appointments());
+    return request.authority();
   }
 
   boolean isVisible(BusinessItem item) {
@@ -106,7 +101,7 @@ public record BusinessViewBuilder(RequestContext request) {
 
   Optional<BusinessView.CaseLink> link(BusinessItem item) {
     return item.caseId()
-        .flatMap(id -> request.tx().cases().byId(request.partnership(), id))
+        .flatMap(id -> request.caseById(id))
         .map(row -> new BusinessView.CaseLink(row.reference(), request.hasAccess(row.id())));
   }
 
@@ -145,8 +140,7 @@ public record BusinessViewBuilder(RequestContext request) {
                     FrameworkNames.agency(request.caller().framework(), action.agency())
                         + action
                             .person()
-                            .map(
-                                person -> ", " + PersonNames.nameOf(request.data().names(), person))
+                            .map(person -> ", " + request.data().nameOf(person))
                             .orElse(""),
                     action.by(),
                     action.state().displayText()));

@@ -58,7 +58,7 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
     for (BusinessItem item : items) {
       item.caseId()
           .filter(id -> Handover.raised(item))
-          .flatMap(id -> request.tx().cases().byId(request.partnership(), id))
+          .flatMap(id -> request.caseById(id))
           .ifPresent(
               row -> {
                 LoadedCase loaded = request.data().cases().load(row, request.now());

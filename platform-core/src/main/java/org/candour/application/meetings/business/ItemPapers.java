@@ -6,11 +6,9 @@ import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.Ids;
 import org.candour.application.meetings.BodyJournal;
 import org.candour.domain.journal.BusinessEvent.PaperAttached;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.engine.Engine;
 
 /** Access to the papers of an item, which are for everyone who can see the item. */
@@ -27,8 +25,7 @@ public record ItemPapers(RequestContext request, String body, String meeting, St
   /** Rolls back the command if the paper may not be attached. */
   public void validate(CommandContext context, PaperAttached paper) {
     requireItem();
-    PartnershipData.StoredJournal journal =
-        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.StoredJournal journal = request.data().bodyJournal(body);
     CommandContext.requireAccepted(
         Engine.validate(
             request.data().bodyFile(body, journal, Optional.of(meeting), request.now()),

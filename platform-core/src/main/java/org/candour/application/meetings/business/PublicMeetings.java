@@ -20,7 +20,6 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.BusinessEvent.MeetingPublished;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
@@ -140,8 +139,7 @@ public record PublicMeetings(
   }
 
   private BodyFile bodyFile(String body) {
-    return data.bodyFile(
-        body, data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)), Optional.empty(), now);
+    return data.bodyFile(body, data.bodyJournal(body), Optional.empty(), now);
   }
 
   private Optional<MeetingStatus> status(BodyFile body, String meeting) {

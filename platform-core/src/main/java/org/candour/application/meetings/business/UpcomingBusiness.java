@@ -6,11 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.Ids;
 import org.candour.application.meetings.MatterFollowUp;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.BusinessEvent;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.meetings.BusinessAgenda;
@@ -86,9 +84,7 @@ public record UpcomingBusiness(
 
   static BusinessAgenda agenda(RequestContext request, String body) {
     return new BusinessAgenda(
-        body,
-        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries(),
-        request.data().history());
+        body, request.data().bodyJournal(body).entries(), request.data().history());
   }
 
   private static Line line(

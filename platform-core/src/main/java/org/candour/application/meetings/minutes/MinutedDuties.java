@@ -10,9 +10,7 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.Ids;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Step;
@@ -27,11 +25,7 @@ record MinutedDuties(CommandContext context, String body, String meeting) {
   void complete() {
     PartnershipData data = context.data();
     BodyFile bodyFile =
-        data.bodyFile(
-            body,
-            data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)),
-            Optional.of(meeting),
-            context.now());
+        data.bodyFile(body, data.bodyJournal(body), Optional.of(meeting), context.now());
     // Cases are locked in id order, as when a pack is sent.
     Engine.assess(bodyFile, meeting, context.now()).stream()
         .flatMap(status -> status.items().stream())

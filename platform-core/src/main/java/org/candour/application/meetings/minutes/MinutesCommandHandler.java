@@ -96,7 +96,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
             context.person(),
             context.now(),
             ByteString.utf8(writeMinutes.text().strip()));
-    if (!context.tx().repository(DraftMinutesRepository.class).put(context.partnership(), row)) {
+    if (!context.repository(DraftMinutesRepository.class).put(context.partnership(), row)) {
       throw new WriteConflictException(
           "this part of the minutes", new IllegalStateException("written before"));
     }
@@ -156,7 +156,6 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
         .forEach(
             part ->
                 context
-                    .tx()
                     .repository(DraftMinutesRepository.class)
                     .remove(context.partnership(), body, meeting, part));
     assignTo(Optional.of(chair), entry);
@@ -214,7 +213,6 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
   /** Puts the minutes on the person's work list and notifies them by email. */
   private void assignTo(Optional<PersonId> person, JournalEntry entry) {
     context
-        .tx()
         .repository(DraftMinutesRepository.class)
         .assignTo(context.partnership(), body, meeting, person);
     MailEnqueuer.of(context.request())

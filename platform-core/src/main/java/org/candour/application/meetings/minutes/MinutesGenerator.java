@@ -11,20 +11,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.Ids;
 import org.candour.application.meetings.business.BusinessPassages;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.business.BusinessViewBuilder;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.journal.MeetingEvent.MeetingMoved;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
@@ -63,8 +60,7 @@ record MinutesGenerator(
 
   static Optional<MinutesGenerator> of(
       RequestContext request, String body, String meeting, Optional<Instant> knownAt) {
-    PartnershipData.StoredJournal whole =
-        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.StoredJournal whole = request.data().bodyJournal(body);
     PartnershipData.StoredJournal known =
         new PartnershipData.StoredJournal(
             whole.entries().stream()
@@ -108,7 +104,7 @@ record MinutesGenerator(
   }
 
   String name(PersonId person) {
-    return PersonNames.nameOf(request.data().names(), person);
+    return request.data().nameOf(person);
   }
 
   String names(Stream<PersonId> people) {

@@ -54,9 +54,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
   private Optional<CaseView> view(ItemStanding item) {
     RequestContext request = of.request();
     return request
-        .tx()
-        .cases()
-        .byId(request.partnership(), item.caseId())
+        .caseById(item.caseId())
         .flatMap(request::open)
         .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
         .filter(view -> view.toDeclare().isEmpty() && request.considers(item))

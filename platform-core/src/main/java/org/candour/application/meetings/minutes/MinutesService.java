@@ -42,7 +42,6 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
   /** Like {@link #waiting(TenantUser)}, within an existing request. */
   public static List<MinutesView.Waiting> waiting(RequestContext request) {
     return request
-        .tx()
         .repository(DraftMinutesRepository.class)
         .assignedTo(request.partnership(), request.person())
         .stream()

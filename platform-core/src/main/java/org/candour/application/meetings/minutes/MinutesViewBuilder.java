@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.minutes.DraftMinutesRepository;
 import org.candour.application.common.store.minutes.MinutesTextRow;
@@ -18,9 +17,7 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.minutes.MinutesView.State;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BusinessItem;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.meetings.MinutesConfirmers;
@@ -44,8 +41,7 @@ record MinutesViewBuilder(
    * @param version the version; if empty, the newest available to the caller
    */
   Optional<MinutesView> of(Optional<Integer> version) {
-    Authority authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority authority = request.authority();
     return request.caller().scrutineer()
             || MeetingRecorders.includes(request.person(), body, authority)
         ? MinutesGenerator.of(request, body, meeting, Optional.empty())
@@ -54,8 +50,7 @@ record MinutesViewBuilder(
   }
 
   MinutesStatus status() {
-    PartnershipData.StoredJournal journal =
-        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.StoredJournal journal = request.data().bodyJournal(body);
     return MinutesStatus.in(meeting, journal.entries());
   }
 
@@ -165,7 +160,6 @@ record MinutesViewBuilder(
 
   Map<String, MinutesTextRow> texts() {
     return request
-        .tx()
         .repository(DraftMinutesRepository.class)
         .of(request.partnership(), body, meeting)
         .stream()
@@ -239,7 +233,7 @@ record MinutesViewBuilder(
   private List<String> undeclared(MinutesGenerator generator) {
     return generator.meeting().items().stream()
         .filter(item -> request.considers(item))
-        .flatMap(item -> request.tx().cases().byId(request.partnership(), item.caseId()).stream())
+        .flatMap(item -> request.caseById(item.caseId()).stream())
         .filter(
             row -> request.open(row).filter(opened -> !opened.undeclared().isEmpty()).isPresent())
         .map(CaseRow::reference)
@@ -303,7 +297,7 @@ record MinutesViewBuilder(
   }
 
   private Optional<LocalDate> awayUntil(PersonId person) {
-    return request.data().cover(person, LondonTime.dayOf(request.now())).map(CoverPeriod::until);
+    return request.data().cover(person, request.today()).map(CoverPeriod::until);
   }
 
   /** Returns the view and logs an access for each case shown. */

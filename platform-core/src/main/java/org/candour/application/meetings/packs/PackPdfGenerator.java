@@ -233,13 +233,7 @@ public class PackPdfGenerator {
   private record Found(PackContent content, String creator) {}
 
   private static Optional<Found> found(RequestContext request, PackRow pack) {
-    String reference =
-        request
-            .tx()
-            .cases()
-            .byId(request.partnership(), pack.subject())
-            .map(CaseRow::reference)
-            .orElse("");
+    String reference = request.caseById(pack.subject()).map(CaseRow::reference).orElse("");
     return PackContent.of(request, PackTarget.of(pack, reference), pack.made())
         .map(
             content -> {

@@ -24,7 +24,6 @@ record PackPreparer(
         target,
         content,
         request
-            .tx()
             .repository(PackRepository.class)
             .of(request.partnership(), content.subject(), target.about()));
   }
@@ -76,7 +75,7 @@ record PackPreparer(
     if (isUpToDate()) {
       return;
     }
-    PackRepository repository = request.tx().repository(PackRepository.class);
+    PackRepository repository = request.repository(PackRepository.class);
     Optional<PackRow> draft = draft();
     String id =
         draft.or(() -> unfinished(packs)).map(PackRow::id).orElseGet(() -> Ids.next(request.now()));

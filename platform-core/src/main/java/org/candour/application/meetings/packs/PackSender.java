@@ -165,7 +165,6 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
         packs.stream().filter(pack -> pack.sent().equals(latest.sent())).toList();
     for (PackRow pack : together) {
       request
-          .tx()
           .repository(PackRepository.class)
           .markSent(request.partnership(), pack.id(), request.now());
     }
@@ -193,8 +192,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
         .retainAll(questions(task).stream().map(question -> question.field().id()).toList());
     Step step = task.status().step();
     LoadedCase loaded = request.data().cases().load(task.row().id(), request.now());
-    Authority authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority authority = request.authority();
     boolean owns =
         step.owner()
             .isHeldBy(
@@ -252,14 +250,14 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
     if (outstanding) {
       new CaseCommandHandler(new CommandContext(request, CommandOptions.now()))
           .appendIfAccepted(
-              request.tx().cases().byId(request.partnership(), item.caseId()).orElseThrow(),
+              request.caseById(item.caseId()).orElseThrow(),
               loaded.journal(),
               List.of(new ProgressEvent.PackSent(item.review(), item.step(), target.meeting())));
     }
   }
 
   private Stream<PapersTask> tasks(MeetingStatus.ItemStanding item) {
-    CaseRow row = request.tx().cases().byId(request.partnership(), item.caseId()).orElseThrow();
+    CaseRow row = request.caseById(item.caseId()).orElseThrow();
     boolean inPack = isInPack(item);
     return request
         .data()

@@ -136,7 +136,6 @@ public class PackService {
 
   private static void requestPdf(RequestContext request, PackRow row, String readers) {
     request
-        .tx()
         .repository(PackRepository.class)
         .requestCopy(
             request.partnership(),
@@ -151,7 +150,6 @@ public class PackService {
             request ->
                 PackStatus.of(
                     request
-                        .tx()
                         .repository(PackRepository.class)
                         .of(request.partnership(), Ids.ofBody(target.body()), target.about())))
         .orElse(PackStatus.NONE);
@@ -283,7 +281,7 @@ public class PackService {
             PackViewBuilder.noteKey(found.get()),
             request.now(),
             ByteString.utf8(text.strip()));
-    request.tx().repository(NoteRepository.class).put(request.partnership(), note);
+    request.repository(NoteRepository.class).put(request.partnership(), note);
     return Optional.of(views.viewAndLog());
   }
 
@@ -303,7 +301,6 @@ public class PackService {
                 .map(
                     subject ->
                         request
-                            .tx()
                             .repository(PackRepository.class)
                             .of(request.partnership(), subject, target.about()))
                 .filter(rows -> number > 0 && number <= rows.size())

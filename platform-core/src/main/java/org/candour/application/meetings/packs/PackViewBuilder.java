@@ -36,11 +36,7 @@ record PackViewBuilder(
 
   private Optional<PackCopyRow> copy() {
     String readers = audienceKey();
-    return request
-        .tx()
-        .repository(PackRepository.class)
-        .copies(request.partnership(), row.id())
-        .stream()
+    return request.repository(PackRepository.class).copies(request.partnership(), row.id()).stream()
         .filter(copy -> copy.readers().equals(readers))
         .findFirst();
   }
@@ -159,7 +155,6 @@ record PackViewBuilder(
     Map<String, String> notes = new HashMap<>();
     for (OwnNoteRow note :
         request
-            .tx()
             .repository(NoteRepository.class)
             .of(request.partnership(), caseId, request.person())) {
       notes.put(note.about(), note.content().utf8());

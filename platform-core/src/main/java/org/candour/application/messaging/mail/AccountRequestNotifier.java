@@ -11,7 +11,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.Roster;
-import org.candour.engine.validation.Authority;
 
 /**
  * Emails about accounts that need confirmation: to the business unit while one is waiting, and to
@@ -27,7 +26,7 @@ public record AccountRequestNotifier(MailEnqueuer context) {
   /** Notifies the business unit. Requests that arrive together share one line in one email. */
   public void requested(AccountRequest request) {
     context.enqueue(
-        authority().businessUnitMembers(),
+        context.authority().businessUnitMembers(),
         MailKind.YOURS,
         journalId(),
         WAITING,
@@ -48,7 +47,7 @@ public record AccountRequestNotifier(MailEnqueuer context) {
             CONFIRMED,
             Long.toString(request),
             context.now());
-    context.tx().repository(OutboxRepository.class).put(context.partnership(), List.of(row));
+    context.repository(OutboxRepository.class).put(context.partnership(), List.of(row));
   }
 
   /** Warns a person that a link to move them to a new account went to another address. */
@@ -58,7 +57,7 @@ public record AccountRequestNotifier(MailEnqueuer context) {
 
   /** Warns the business unit that the service operator has issued a recovery link. */
   public void recoveryStarted(long sequence) {
-    warn(authority().businessUnitMembers(), RECOVERY, sequence);
+    warn(context.authority().businessUnitMembers(), RECOVERY, sequence);
   }
 
   /** Sent at once, because the person's address changes when the link is used. */
@@ -79,7 +78,7 @@ public record AccountRequestNotifier(MailEnqueuer context) {
                         .unbatched(context.now()))
             .toList();
     if (!rows.isEmpty()) {
-      context.tx().repository(OutboxRepository.class).put(context.partnership(), rows);
+      context.repository(OutboxRepository.class).put(context.partnership(), rows);
     }
   }
 
@@ -131,11 +130,7 @@ public record AccountRequestNotifier(MailEnqueuer context) {
     JournalSubject partnership = JournalSubject.ofPartnership(context.partnership().value());
     Roster roster =
         Engine.roster(context.data().journal(partnership, journalId()).entries(), Instant.MAX);
-    return authority().isBusinessUnit(recipient) && !roster.pendingAccounts().isEmpty();
-  }
-
-  private Authority authority() {
-    return Authority.at(context.now(), context.data().history(), context.data().appointments());
+    return context.authority().isBusinessUnit(recipient) && !roster.pendingAccounts().isEmpty();
   }
 
   private String journalId() {

@@ -26,7 +26,7 @@ public record ConflictNotifier(MailEnqueuer context) {
    * @param sequence the entry that records the conflict
    */
   public void carried(String caseId, long sequence, AccessRecord access) {
-    Authority authority = authority();
+    Authority authority = context.authority();
     Set<PersonId> unit = authority.businessUnitMembers();
     String occurrence = Long.toString(sequence);
     if (!access.excluded().keySet().containsAll(unit)) {
@@ -49,14 +49,10 @@ public record ConflictNotifier(MailEnqueuer context) {
   /** Tells the referrer's colleagues in the business unit, so that they can decide. */
   public void referrerNotExcluded(String caseId, PersonId referrer) {
     List<PersonId> others =
-        authority().businessUnitMembers().stream()
+        context.authority().businessUnitMembers().stream()
             .filter(person -> !person.equals(referrer))
             .toList();
     context.enqueue(others, MailKind.YOURS, caseId, REFERRER, "once");
-  }
-
-  private Authority authority() {
-    return Authority.at(context.now(), context.data().history(), context.data().appointments());
   }
 
   static boolean isInCase(String about) {

@@ -82,7 +82,6 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
             Long.toString(invitedPerson.sequence()),
             context.now());
     context
-        .tx()
         .repository(OutboxRepository.class)
         .put(context.partnership(), List.of(row.unbatched(context.now())));
   }
@@ -91,7 +90,6 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
   public IssuedInvitationLink issue(InvitedPerson invitedPerson, String name) {
     Secret secret = Secret.generate();
     context
-        .tx()
         .repository(ProvisioningRepository.class)
         .invite(
             context.partnership(),

@@ -44,7 +44,7 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
   private record Request(String caseId, Task task) {}
 
   private Stream<Request> outstanding() {
-    TaskRepository tasks = context.tx().repository(TaskRepository.class);
+    TaskRepository tasks = context.repository(TaskRepository.class);
     return tasks
         .ofCases(context.partnership(), tasks.dependingOnPeople(context.partnership()))
         .entrySet()

@@ -12,7 +12,6 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.LearningMeeting;
@@ -29,8 +28,7 @@ public record LearningNotifier(MailEnqueuer context) {
 
   /** Returns who is emailed for an agency: those who would get its actions. */
   public List<PersonId> contacts(String agency) {
-    Authority authority =
-        Authority.at(context.now(), context.data().history(), context.data().appointments());
+    Authority authority = context.authority();
     ActionOwners owners = new ActionOwners(authority, Set.of());
     return authority
         .appointments()
@@ -134,7 +132,7 @@ public record LearningNotifier(MailEnqueuer context) {
   }
 
   private boolean hasPassed(LocalDate day) {
-    return day.isBefore(LondonTime.dayOf(context.now()));
+    return day.isBefore(context.today());
   }
 
   private MailItem dated(MailItem item, boolean awaited, LocalDate replyBy) {

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.store.PersonRow;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.time.LondonTime;
 
 /** Renders one person's outbox rows as an email, and drops the rows that no longer apply. */
 record MailComposer(MailEnqueuer context) {
@@ -23,7 +22,7 @@ record MailComposer(MailEnqueuer context) {
   /** Renders the email. Empty if nothing still applies or the recipient has no address. */
   Optional<RenderedMail> write(List<OutboxRow> rows) {
     OutboxRow first = rows.get(0);
-    Optional<Framework> inForce = context.data().history().on(LondonTime.dayOf(context.now()));
+    Optional<Framework> inForce = context.data().history().on(context.today());
     if (inForce.isEmpty()) {
       return Optional.empty();
     }
@@ -130,7 +129,6 @@ record MailComposer(MailEnqueuer context) {
 
   private void end(List<OutboxRow> rows, OutboxRow.State state, String reason) {
     context
-        .tx()
         .repository(OutboxRepository.class)
         .end(
             context.partnership(),

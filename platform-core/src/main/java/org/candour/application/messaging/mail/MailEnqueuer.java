@@ -2,6 +2,7 @@ package org.candour.application.messaging.mail;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.candour.application.common.store.admin.SandboxId;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.Authority;
 
 /**
  * Enqueues emails in the same transaction as the entry they report (transactional outbox). Only ids
@@ -26,6 +28,19 @@ public record MailEnqueuer(
 
   public static MailEnqueuer of(RequestContext request) {
     return new MailEnqueuer(request.partnership(), request.tx(), request.data(), request.now());
+  }
+
+  public LocalDate today() {
+    return LondonTime.dayOf(now);
+  }
+
+  /** Returns who is in the business unit, and who scrutinises, now. */
+  public Authority authority() {
+    return data.authorityAt(now);
+  }
+
+  public <R> R repository(Class<R> type) {
+    return tx.repository(type);
   }
 
   /**

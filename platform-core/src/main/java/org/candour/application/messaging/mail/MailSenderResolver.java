@@ -17,12 +17,9 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.engine.validation.Authority;
 
 /** Chooses the member of the business unit who signs an email. */
 record MailSenderResolver(MailEnqueuer context, Framework framework) {
@@ -32,9 +29,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
    */
   MailSender resolve(List<OutboxRow> rows) {
     PartnershipData data = context.data();
-    Set<PersonId> members =
-        new HashSet<>(
-            Authority.at(context.now(), data.history(), data.appointments()).businessUnitMembers());
+    Set<PersonId> members = new HashSet<>(data.authorityAt(context.now()).businessUnitMembers());
     if (!MailComposer.isForNonUser(rows.get(0))) {
       members.remove(rows.get(0).person());
     }
@@ -69,8 +64,8 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
 
   private MailSender member(PersonId person) {
     PartnershipData data = context.data();
-    String name = PersonNames.nameOf(data.names(), person);
-    String role = CapacityFormatter.of(person, data, framework, LondonTime.dayOf(context.now()));
+    String name = data.nameOf(person);
+    String role = CapacityFormatter.of(person, data, framework, context.today());
     return data.telephone(person)
         .or(this::officeTelephone)
         .map(number -> new MailSender(name, role, "Telephone: " + number, "ring me"))
@@ -96,7 +91,6 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
 
   private Optional<String> officeTelephone() {
     return context
-        .tx()
         .repository(LetterheadRepository.class)
         .find(context.partnership())
         .map(LetterheadRow::telephone)

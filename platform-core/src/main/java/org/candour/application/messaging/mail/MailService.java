@@ -53,7 +53,6 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
   private static MailView apply(CommandContext context, MailCommand command) {
     if (command instanceof MailCommand.ChooseMail chooseMail) {
       context
-          .tx()
           .repository(OutboxRepository.class)
           .setDailyDigest(context.partnership(), context.person(), chooseMail.daily());
     } else {
@@ -114,7 +113,6 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
               .withRemedy("Ask the business unit to resend it."));
     }
     if (!context
-        .tx()
         .repository(OutboxRepository.class)
         .requeue(context.partnership(), sendAgain.mail(), context.now())) {
       throw RollbackException.refused(

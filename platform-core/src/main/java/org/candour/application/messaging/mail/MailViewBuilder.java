@@ -15,7 +15,6 @@ import org.candour.application.messaging.mail.MailView.NotSent;
 import org.candour.application.messaging.mail.MailView.Unreached;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 
 /** Builds the {@link MailView} for a user. */
 record MailViewBuilder(RequestContext request) {
@@ -26,7 +25,6 @@ record MailViewBuilder(RequestContext request) {
     return new MailView(
         address(),
         request
-            .tx()
             .repository(OutboxRepository.class)
             .hasDailyDigest(request.partnership(), request.person()),
         inBusinessUnit,
@@ -39,7 +37,6 @@ record MailViewBuilder(RequestContext request) {
     return request.caller().inBusinessUnit()
         ? (int)
             request
-                .tx()
                 .repository(OutboxRepository.class)
                 .notSent(request.partnership(), MAX_UNDELIVERED)
                 .stream()
@@ -60,7 +57,6 @@ record MailViewBuilder(RequestContext request) {
   private List<NotSent> notSent() {
     Map<String, List<OutboxRow>> mails = new LinkedHashMap<>();
     request
-        .tx()
         .repository(OutboxRepository.class)
         .notSent(request.partnership(), MAX_UNDELIVERED)
         .forEach(row -> mails.computeIfAbsent(row.mail(), mail -> new ArrayList<>()).add(row));
@@ -114,9 +110,7 @@ record MailViewBuilder(RequestContext request) {
     return new About(
         kind.label(),
         request
-            .tx()
-            .cases()
-            .byId(request.partnership(), row.subject())
+            .caseById(row.subject())
             .filter(caseRow -> request.hasAccess(caseRow.id()))
             .map(CaseRow::reference));
   }
@@ -127,7 +121,7 @@ record MailViewBuilder(RequestContext request) {
         .data()
         .appointments()
         .at(request.now())
-        .on(LondonTime.dayOf(request.now()))
+        .on(request.today())
         .map(Appointment::person)
         .distinct()
         .filter(person -> !reached.contains(person))

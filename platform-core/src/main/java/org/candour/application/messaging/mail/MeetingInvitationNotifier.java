@@ -12,7 +12,6 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.journal.MeetingEvent.MeetingLinked;
 import org.candour.domain.journal.MeetingEvent.MeetingMoved;
@@ -107,7 +106,6 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
 
   private List<OutboxRow> messages(String body, String meeting) {
     return context
-        .tx()
         .repository(OutboxRepository.class)
         .about(
             context.partnership(), MailKind.MEETING.code(), Ids.ofBody(body), body + "/" + meeting);
@@ -123,7 +121,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
   }
 
   private PartnershipData.StoredJournal journal(String body) {
-    return context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    return context.data().bodyJournal(body);
   }
 
   private BodyFile bodyFile(String body, String meeting, PartnershipData.StoredJournal journal) {
@@ -190,7 +188,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
 
   /** A member whose appointment begins before the meeting is invited in advance. */
   private boolean hasRole(PersonId person, MeetingStatus meeting) {
-    return Stream.of(LondonTime.dayOf(context.now()), meeting.startsAt().day())
+    return Stream.of(context.today(), meeting.startsAt().day())
         .anyMatch(
             day -> !context.data().appointments().at(context.now()).heldBy(person, day).isEmpty());
   }

@@ -1,12 +1,9 @@
 package org.candour.application.messaging.mail;
 
 import java.util.Optional;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.minutes.DraftMinutesRepository;
 import org.candour.domain.body.Body;
-import org.candour.domain.journal.JournalSubject;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MinutesStatus;
 
 /** Renders the notification that minutes await a user's confirmation. */
@@ -25,7 +22,6 @@ public record MinutesMailRenderer(MailEnqueuer context) {
   /** Returns empty if the minutes no longer await the recipient. */
   Optional<MailItem> render(OutboxRow row) {
     return context
-        .tx()
         .repository(DraftMinutesRepository.class)
         .assignedTo(context.partnership(), row.person())
         .stream()
@@ -39,7 +35,7 @@ public record MinutesMailRenderer(MailEnqueuer context) {
     return context
         .data()
         .history()
-        .on(LondonTime.dayOf(context.now()))
+        .on(context.today())
         .flatMap(framework -> framework.body(body))
         .map(Body::name)
         .orElse(body);
@@ -48,9 +44,7 @@ public record MinutesMailRenderer(MailEnqueuer context) {
   private MailItem item(MeetingRow meeting) {
     String body = meeting.body();
     boolean returned =
-        MinutesStatus.in(
-                meeting.meeting(),
-                context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries())
+        MinutesStatus.in(meeting.meeting(), context.data().bodyJournal(body).entries())
             .waiting()
             .isEmpty();
     return MailItem.of(

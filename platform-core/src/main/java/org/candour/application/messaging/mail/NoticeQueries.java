@@ -15,7 +15,6 @@ import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
@@ -75,7 +74,6 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
   /** Returns a partnership's notice rows that have not yet been settled. */
   public static List<OutboxRow> unsettled(MailEnqueuer context) {
     return context
-        .tx()
         .repository(OutboxRepository.class)
         .ofKind(context.partnership(), MailKind.NOTICE.code(), SETTLED);
   }
@@ -98,8 +96,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
 
   /** The business unit is not asked to email a notice that would reach only itself. */
   private NoticeView withoutEmailToOwnUnit(NoticeView notice) {
-    Authority authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority authority = request.authority();
     return request.caller().inBusinessUnit()
             && notice.canBeSent()
             && notice.to().stream().map(Person::person).allMatch(authority::isBusinessUnit)
@@ -183,7 +180,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
 
   private List<Person> named(Collection<PersonId> people) {
     return people.stream()
-        .map(person -> new Person(person, PersonNames.nameOf(request.data().names(), person)))
+        .map(person -> new Person(person, request.data().nameOf(person)))
         .sorted(Comparator.comparing(Person::name))
         .toList();
   }

@@ -74,11 +74,7 @@ public record NoticeRecipients(
         sent.stream().map(entry -> Long.toString(entry.sequence())).collect(Collectors.toSet());
     return places.isEmpty()
         ? Stream.empty()
-        : context
-            .tx()
-            .repository(OutboxRepository.class)
-            .sent(context.partnership(), caseId)
-            .stream()
+        : context.repository(OutboxRepository.class).sent(context.partnership(), caseId).stream()
             .filter(row -> row.kind().equals(MailKind.NOTICE.code()))
             .filter(row -> places.contains(row.occurrence()))
             .map(ReferrerNoticeNotifier::recipient);

@@ -89,12 +89,12 @@ public record PolicyNotifier(MailEnqueuer context) {
   }
 
   private boolean hasDraftIn(State state) {
-    return context.tx().repository(DraftRepository.class).all(context.partnership()).stream()
+    return context.repository(DraftRepository.class).all(context.partnership()).stream()
         .anyMatch(draftRow -> draftRow.state() == state);
   }
 
   private Optional<Framework> futureVersion(int version) {
-    LocalDate today = LondonTime.dayOf(context.now());
+    LocalDate today = context.today();
     return context.data().history().versions().stream()
         .filter(
             framework -> framework.version() == version && framework.inForceFrom().isAfter(today))

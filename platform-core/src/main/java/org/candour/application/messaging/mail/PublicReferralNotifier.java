@@ -59,7 +59,6 @@ public record PublicReferralNotifier(MailEnqueuer context) {
               occurrence,
               context.now());
       context
-          .tx()
           .repository(OutboxRepository.class)
           .put(context.partnership(), List.of(row.unbatched(context.now())));
     }
@@ -69,7 +68,6 @@ public record PublicReferralNotifier(MailEnqueuer context) {
   public boolean isUnreached(String reference) {
     List<OutboxRow> rows =
         context
-            .tx()
             .repository(OutboxRepository.class)
             .about(context.partnership(), MailKind.REFERRAL.code(), journalId(), reference);
     return referrals().email(context.partnership(), reference).isEmpty()
@@ -153,7 +151,7 @@ public record PublicReferralNotifier(MailEnqueuer context) {
   }
 
   private PublicReferralRepository referrals() {
-    return context.tx().repository(PublicReferralRepository.class);
+    return context.repository(PublicReferralRepository.class);
   }
 
   private String journalId() {

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.store.Ids;
-import org.candour.domain.time.LondonTime;
-import org.candour.engine.validation.Authority;
 
 /**
  * Warns the business unit before a limit closes the public referral form, and when it does. Each
@@ -38,11 +36,11 @@ public record ReferralLimitNotifier(MailEnqueuer context) {
     if (used * 100 >= maximum * WARNING_PERCENT) {
       List<OutboxRow> rows =
           context.rows(
-              authority().businessUnitMembers(),
+              context.authority().businessUnitMembers(),
               MailKind.YOURS,
               Ids.ofPartnership(context.partnership()),
               used >= maximum ? limit.reached : limit.nearly,
-              LondonTime.dayOf(context.now()).toString());
+              context.today().toString());
       context.put(rows.stream().map(row -> row.unbatched(context.now())).toList());
     }
   }
@@ -60,7 +58,7 @@ public record ReferralLimitNotifier(MailEnqueuer context) {
   /** Empty if the recipient has left the business unit. */
   Optional<MailItem> render(OutboxRow row) {
     return limit(row.about())
-        .filter(limit -> authority().isBusinessUnit(row.person()))
+        .filter(limit -> context.authority().isBusinessUnit(row.person()))
         .map(
             limit ->
                 MailItem.of(
@@ -70,9 +68,5 @@ public record ReferralLimitNotifier(MailEnqueuer context) {
                         : "Action needed: The public referral form may soon close",
                     limit.explanation,
                     MailItem.Link.to("See the referrals", "referrals")));
-  }
-
-  private Authority authority() {
-    return Authority.at(context.now(), context.data().history(), context.data().appointments());
   }
 }

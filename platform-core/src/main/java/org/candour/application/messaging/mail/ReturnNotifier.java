@@ -104,7 +104,7 @@ public final class ReturnNotifier {
     if (event instanceof AccessEvent.ConflictDeclared declared) {
       CaseFile caseFile = context.data().asCaseFile(update.caseId(), update.journal());
       return conflictOf(declared, caseFile, update.after()).isPresent()
-          ? authority(context).businessUnitMembers().stream()
+          ? context.authority().businessUnitMembers().stream()
           : Stream.empty();
     }
     if (event instanceof ReturnEvent.ReturnProposalAnswered answered) {
@@ -128,7 +128,7 @@ public final class ReturnNotifier {
     CaseFile caseFile = context.data().asCaseFile(update.caseId(), update.journal());
     CaseTasks tasks = new CaseTasks(caseFile, update.after());
     Function<PersonId, AccessDecision> access = Engine.accessChecker(caseFile, update.after());
-    List<PersonId> unit = List.copyOf(authority(context).businessUnitMembers());
+    List<PersonId> unit = List.copyOf(context.authority().businessUnitMembers());
     List<PersonId> owners =
         ReturnProposal.pendingIn(update.after(), caseFile.journal()).stream()
             .filter(proposal -> proposal.sequence() == entry.sequence())
@@ -158,7 +158,7 @@ public final class ReturnNotifier {
 
   private static Stream<PersonId> peopleOf(
       List<String> asked, CommandContext context, UpdatedCase update) {
-    Authority authority = authority(context);
+    Authority authority = context.authority();
     Function<PersonId, AccessDecision> access =
         Engine.accessChecker(
             context.data().asCaseFile(update.caseId(), update.journal()), update.after());
@@ -198,10 +198,6 @@ public final class ReturnNotifier {
     return ContactConflict.in(caseFile, assessment).stream()
         .filter(conflict -> conflict.person().equals(declared.person()))
         .findFirst();
-  }
-
-  private static Authority authority(CommandContext context) {
-    return Authority.at(context.now(), context.data().history(), context.data().appointments());
   }
 
   static boolean handles(String about) {

@@ -44,14 +44,13 @@ public record SurveyLinkIssuer(MailEnqueuer context) {
     recipients
         .keySet()
         .removeAll(
-            context.tx().repository(SurveyRepository.class).replied(context.partnership(), survey));
+            context.repository(SurveyRepository.class).replied(context.partnership(), survey));
     return recipients;
   }
 
   public Issued issue(SurveyRepository.Survey survey, long recipient, String address) {
     Secret secret = Secret.generate();
     context
-        .tx()
         .repository(SurveyRepository.class)
         .addLink(
             context.partnership(),
@@ -65,7 +64,6 @@ public record SurveyLinkIssuer(MailEnqueuer context) {
       SurveyRepository.Survey survey, Set<Long> recipients, PersonId sender, long occurrence) {
     String about = PREFIX + survey.review() + "/" + survey.audience().name() + "/";
     context
-        .tx()
         .repository(OutboxRepository.class)
         .put(
             context.partnership(),

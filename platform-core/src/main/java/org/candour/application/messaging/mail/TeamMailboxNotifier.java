@@ -37,7 +37,6 @@ record TeamMailboxNotifier(MailEnqueuer context) {
             occurrence,
             context.now());
     context
-        .tx()
         .repository(OutboxRepository.class)
         .put(
             context.partnership(),

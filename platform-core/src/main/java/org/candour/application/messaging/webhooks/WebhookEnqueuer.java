@@ -36,7 +36,7 @@ public record WebhookEnqueuer(
             .flatMap(webhookRow -> rows(webhookRow, entries))
             .toList();
     if (!rows.isEmpty()) {
-      context.tx().repository(OutboxRepository.class).put(context.partnership(), rows);
+      context.repository(OutboxRepository.class).put(context.partnership(), rows);
     }
   }
 

@@ -122,14 +122,12 @@ public class WebhookService {
       WebhookRow row = find(context, tellProgramNoMore.callback());
       appendToJournal(context, row, false);
       context
-          .tx()
           .repository(WebhookRepository.class)
           .put(context.partnership(), row.endedAt(context.now()));
       return Optional.empty();
     }
     String id = ((WebhookCommand.TellProgramAgain) command).change();
     if (!context
-        .tx()
         .repository(OutboxRepository.class)
         .requeue(context.partnership(), id, context.now())) {
       throw RollbackException.refused(
@@ -148,7 +146,7 @@ public class WebhookService {
                   WebhookUrlValidator.FIELD, "Integrations are not available in the practice area.")
               .withRemedy("Add it in the live partnership."));
     }
-    if (context.tx().repository(WebhookRepository.class).all(context.partnership()).size()
+    if (context.repository(WebhookRepository.class).all(context.partnership()).size()
         >= MAX_WEBHOOKS) {
       refuse(
           Reason.integrity(
@@ -171,7 +169,7 @@ public class WebhookService {
             context.now(),
             Optional.empty());
     appendToJournal(context, row, true);
-    context.tx().repository(WebhookRepository.class).put(context.partnership(), row);
+    context.repository(WebhookRepository.class).put(context.partnership(), row);
     OutboxRow first =
         OutboxRow.of(
             Ids.next(context.now()),
@@ -182,7 +180,6 @@ public class WebhookService {
             "",
             context.now());
     context
-        .tx()
         .repository(OutboxRepository.class)
         .put(context.partnership(), List.of(first.toWebhook(id)));
     return new NewSecret(id, row.server(), secret);
@@ -209,7 +206,6 @@ public class WebhookService {
   private NewSecret rotateSecret(CommandContext context, WebhookRow row) {
     WebhookSecret secret = WebhookSecret.generate();
     context
-        .tx()
         .repository(WebhookRepository.class)
         .put(
             context.partnership(),
@@ -220,7 +216,7 @@ public class WebhookService {
   }
 
   private static WebhookRow find(CommandContext context, String id) {
-    return context.tx().repository(WebhookRepository.class).all(context.partnership()).stream()
+    return context.repository(WebhookRepository.class).all(context.partnership()).stream()
         .filter(webhookRow -> webhookRow.id().equals(id))
         .findFirst()
         .orElseThrow(() -> RollbackException.notFound("callback"));

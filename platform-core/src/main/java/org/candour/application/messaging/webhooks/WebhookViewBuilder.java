@@ -15,16 +15,13 @@ import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.messaging.webhooks.WebhooksView.Undelivered;
 import org.candour.application.messaging.webhooks.WebhooksView.Webhook;
 import org.candour.domain.journal.ChangeKind;
-import org.candour.domain.tenancy.PersonNames;
-import org.candour.domain.time.LondonTime;
 
 /** Builds the business unit's view of the webhooks. */
 record WebhookViewBuilder(RequestContext request) {
   private static final int MAX_UNDELIVERED = 200;
 
   WebhooksView view() {
-    List<WebhookRow> all =
-        request.tx().repository(WebhookRepository.class).all(request.partnership());
+    List<WebhookRow> all = request.repository(WebhookRepository.class).all(request.partnership());
     Map<String, String> servers =
         all.stream().collect(Collectors.toMap(WebhookRow::id, WebhookRow::server));
     return new WebhooksView(
@@ -38,7 +35,6 @@ record WebhookViewBuilder(RequestContext request) {
 
   private List<OutboxRow> undelivered() {
     return request
-        .tx()
         .repository(OutboxRepository.class)
         .undeliveredWebhooks(request.partnership(), MAX_UNDELIVERED);
   }
@@ -63,13 +59,13 @@ record WebhookViewBuilder(RequestContext request) {
         Arrays.stream(ChangeKind.values())
             .filter(kind -> row.kinds().contains(kind.code()))
             .toList(),
-        PersonNames.nameOf(request.data().names(), row.person()),
+        request.data().nameOf(row.person()),
         row.setAt(),
         request
             .data()
             .appointments()
             .at(request.now())
-            .heldBy(row.person(), LondonTime.dayOf(request.now()))
+            .heldBy(row.person(), request.today())
             .isEmpty());
   }
 
@@ -79,9 +75,7 @@ record WebhookViewBuilder(RequestContext request) {
         server,
         describeKind(row.kind()),
         request
-            .tx()
-            .cases()
-            .byId(request.partnership(), row.subject())
+            .caseById(row.subject())
             .filter(caseRow -> request.hasAccess(caseRow.id()))
             .map(CaseRow::reference),
         WebhookFailure.message(row.failureCode()),

@@ -72,7 +72,7 @@ public record FormDraftService(QueryRunner queries) {
       return false;
     }
     Instant now = request.now();
-    request.tx().repository(SavedFormRepository.class).dropExpired(request.partnership(), now);
+    request.repository(SavedFormRepository.class).dropExpired(request.partnership(), now);
     deleteOrigin(request, window);
     repository(request)
         .put(
@@ -140,7 +140,7 @@ public record FormDraftService(QueryRunner queries) {
 
   private static boolean isAccessible(RequestContext request, FormDraftRow draft) {
     return draft.subjects().stream()
-        .filter(subject -> request.tx().cases().byId(request.partnership(), subject).isPresent())
+        .filter(subject -> request.caseById(subject).isPresent())
         .allMatch(request::hasAccess);
   }
 
@@ -205,7 +205,7 @@ public record FormDraftService(QueryRunner queries) {
   }
 
   private static FormDraftRepository repository(RequestContext request) {
-    return request.tx().repository(FormDraftRepository.class);
+    return request.repository(FormDraftRepository.class);
   }
 
   private static SavedForm toForm(RequestContext request, FormDraftRow row) {

@@ -93,7 +93,6 @@ record ReferrerFinder(RequestContext request) {
   /** Returns their ids, in the order that the referrals were received. */
   private List<String> casesWithPublicReferral() {
     return request
-        .tx()
         .repository(PublicReferralRepository.class)
         .inState(request.partnership(), PublicReferralRow.State.ACCEPTED)
         .stream()
@@ -135,9 +134,7 @@ record ReferrerFinder(RequestContext request) {
 
   private Map<String, NewContact> readableIn(String caseId) {
     return request
-        .tx()
-        .cases()
-        .byId(request.partnership(), caseId)
+        .caseById(caseId)
         .flatMap(request::open)
         .filter(opened -> opened.undeclared().isEmpty())
         .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))

@@ -22,12 +22,10 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
-import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
 import org.candour.engine.calendar.Closure;
 import org.candour.engine.calendar.Closures;
-import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 
 /** Previews and records a partnership's office closure days. */
@@ -53,7 +51,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
       RequestContext request, Closures closures, WorkingCalendar calendar) {
     boolean manages = request.caller().canManageCalendar();
     return new ClosureView(
-        LondonTime.dayOf(request.now()),
+        request.today(),
         manages ? closures : new Closures(closures.all().stream().filter(Closure::counts).toList()),
         calendar,
         request.data().names(),
@@ -63,9 +61,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static boolean isSoleBusinessUnitMember(RequestContext request) {
-    return Authority.at(request.now(), request.data().history(), request.data().appointments())
-        .businessUnitMembers()
-        .equals(Set.of(request.person()));
+    return request.authority().businessUnitMembers().equals(Set.of(request.person()));
   }
 
   /**
@@ -108,7 +104,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
       String name,
       boolean opens,
       DeadlineForecast forecast) {
-    boolean passed = from.isBefore(LondonTime.dayOf(request.now()));
+    boolean passed = from.isBefore(request.today());
     boolean second = passed || (opens && forecast.clears());
     return new ClosureImpact(
         from,

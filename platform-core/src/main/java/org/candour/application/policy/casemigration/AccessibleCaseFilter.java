@@ -31,7 +31,6 @@ final class AccessibleCaseFilter {
       page.rows().stream().map(CaseRow::id).forEach(open::add);
     } while (!page.rows().isEmpty());
     request
-        .tx()
         .repository(MatterRepository.class)
         .accessibleTo(request.partnership(), scope)
         .forEach(row -> open.add(row.id()));

@@ -24,7 +24,6 @@ import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.dryrun.VersionTrial;
 
@@ -152,7 +151,7 @@ public record CaseMigrationService(
     Predicate<String> opens = AccessibleCaseFilter.of(request);
     return new CaseMigrationView(
         move.framework(),
-        PersonNames.nameOf(request.data().names(), move.person()),
+        request.data().nameOf(move.person()),
         move.startedAt(),
         counts.getOrDefault(State.WAITING, 0L),
         counts.getOrDefault(State.MOVED, 0L),
@@ -239,7 +238,6 @@ public record CaseMigrationService(
       MigrationCaseRow row,
       Optional<TrialFindings> shown) {
     if (!context
-        .tx()
         .repository(CaseMigrationRepository.class)
         .recordResult(context.partnership(), move.id(), row.caseId(), State.MOVED, "")) {
       throw RollbackException.notFound("move");
@@ -292,7 +290,6 @@ public record CaseMigrationService(
   private static TrialFindings findings(RequestContext request, int version) {
     Optional<TrialRow> finished =
         request
-            .tx()
             .repository(DryRunRepository.class)
             .find(request.partnership(), DryRunService.version(version))
             .filter(trial -> trial.state() == TrialRow.State.DONE)
@@ -309,6 +306,6 @@ public record CaseMigrationService(
   }
 
   private static CaseMigrationRepository migrations(RequestContext request) {
-    return request.tx().repository(CaseMigrationRepository.class);
+    return request.repository(CaseMigrationRepository.class);
   }
 }

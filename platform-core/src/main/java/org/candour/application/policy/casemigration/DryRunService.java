@@ -103,7 +103,7 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
             text.sha256(),
             text,
             TrialFindings.empty().serialise());
-    request.tx().repository(DryRunRepository.class).begin(request.partnership(), row);
+    request.repository(DryRunRepository.class).begin(request.partnership(), row);
     return new DryRunViewBuilder(request, id -> true, false).of(row);
   }
 
@@ -133,7 +133,6 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
       return Optional.empty();
     }
     return request
-        .tx()
         .repository(DryRunRepository.class)
         .find(request.partnership(), tried)
         .map(
@@ -192,10 +191,7 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
             user,
             request ->
                 canRun(request, tried)
-                    && request
-                        .tx()
-                        .repository(DryRunRepository.class)
-                        .stop(user.partnership(), tried))
+                    && request.repository(DryRunRepository.class).stop(user.partnership(), tried))
         .orElse(false);
   }
 }

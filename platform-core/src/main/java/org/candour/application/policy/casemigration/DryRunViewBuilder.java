@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
-import org.candour.domain.tenancy.PersonNames;
 
 /**
  * Builds a user's view of a dry run, limited to the cases they can access.
@@ -30,7 +29,7 @@ record DryRunViewBuilder(RequestContext request, Predicate<String> canOpen, bool
         row.tried(),
         row.state(),
         row.textHash(),
-        PersonNames.nameOf(request.data().names(), row.person()),
+        request.data().nameOf(row.person()),
         row.startedAt(),
         row.cases(),
         row.done(),
@@ -65,7 +64,6 @@ record DryRunViewBuilder(RequestContext request, Predicate<String> canOpen, bool
         .map(
             version ->
                 request
-                    .tx()
                     .repository(CaseMigrationRepository.class)
                     .moved(request.partnership(), version))
         .orElse(Set.of());

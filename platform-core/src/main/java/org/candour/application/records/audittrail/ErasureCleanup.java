@@ -87,8 +87,7 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
           partnership,
           (data, tx, now) -> {
             Set<String> comments = new HashSet<>();
-            List<JournalEntry> journal =
-                data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+            List<JournalEntry> journal = data.bodyJournal(body).entries();
             for (List<JournalEntry> meeting : MeetingRecords.in(journal).values()) {
               comments.addAll(expiredComments(meeting, data));
             }

@@ -42,7 +42,6 @@ record PrivateReasons(RequestContext request, ReferralAccess referrals) {
 
   private boolean canOpen(String reference) {
     return request
-        .tx()
         .repository(PublicReferralRepository.class)
         .find(request.partnership(), reference)
         .filter(row -> referrals.mayRead(row, request.person()))

@@ -69,9 +69,7 @@ record RefusalLogQuery(RequestContext request) {
   /** Returns the case reference only if the caller has access to the case. */
   private Optional<String> reference(String about) {
     return request
-        .tx()
-        .cases()
-        .byId(request.partnership(), about)
+        .caseById(about)
         .or(() -> request.data().caseOf(about))
         .flatMap(request::open)
         .map(opened -> opened.row().reference());

@@ -24,7 +24,6 @@ import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.journal.MeetingEvent.MeetingMoved;
 import org.candour.domain.journal.Sitting;
@@ -84,8 +83,7 @@ record SittingEvidenceSelector(
         stored.stream().limit(leaf.sequence()).map(e -> Merkle.leaf(e.hash())).toList();
     Set<Long> content = new HashSet<>();
     Set<Long> sequences = new HashSet<>();
-    for (JournalEntry entry :
-        data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries()) {
+    for (JournalEntry entry : data.bodyJournal(body).entries()) {
       for (Sitting sitting : sittings) {
         if (concerns(entry.event(), sitting, content)) {
           content.add(entry.sequence());

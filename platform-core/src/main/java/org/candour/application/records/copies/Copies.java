@@ -96,11 +96,7 @@ public final class Copies {
     add(row.id(), own);
     lostTexts = own.lostTexts();
     List<CaseRow> others =
-        request
-            .tx()
-            .repository(DisclosureRepository.class)
-            .everyRecord(request.partnership())
-            .stream()
+        request.repository(DisclosureRepository.class).everyRecord(request.partnership()).stream()
             .filter(other -> !other.id().equals(row.id()))
             .toList();
     addOtherCases(
@@ -238,12 +234,11 @@ public final class Copies {
   }
 
   private HistoryRepository history() {
-    return request.tx().repository(HistoryRepository.class);
+    return request.repository(HistoryRepository.class);
   }
 
   private void addBody(String body) {
-    List<JournalEntry> journal =
-        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+    List<JournalEntry> journal = request.data().bodyJournal(body).entries();
     Set<String> items =
         journal.stream()
             .flatMap(entry -> itemAboutCase(entry.event()).stream())

@@ -94,7 +94,7 @@ final class ReferralCopies {
     redactions.forEach(
         (reference, redaction) -> {
           redaction.save(
-              request.tx().repository(PublicReferralRepository.class), partnership, reference);
+              request.repository(PublicReferralRepository.class), partnership, reference);
           events.add(
               new PublicReferralEvent.PublicReferralRedacted(
                   reference, redaction.places(), request.person()));

@@ -9,7 +9,6 @@ import org.candour.application.common.store.learning.SurveyRepository;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LearningEvent;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.learning.LearningJournal;
 
 /** A comment in the survey of a course, which is stored outside its journal. */
@@ -32,14 +31,12 @@ public record SurveyComment(SurveyRepository.Survey survey, SurveyRepository.Sur
     Set<String> open =
         new LearningJournal(journal)
                 .course(survey.review())
-                .questions(
-                    survey.audience(), request.data().history(), LondonTime.dayOf(request.now()))
+                .questions(survey.audience(), request.data().history(), request.today())
                 .stream()
                 .filter(question -> question.options().isEmpty())
                 .map(Field::id)
                 .collect(Collectors.toSet());
     return request
-        .tx()
         .repository(SurveyRepository.class)
         .answers(request.partnership(), survey)
         .stream()
@@ -49,7 +46,6 @@ public record SurveyComment(SurveyRepository.Survey survey, SurveyRepository.Sur
 
   public void erase(RequestContext request) {
     request
-        .tx()
         .repository(SurveyRepository.class)
         .removeAnswer(request.partnership(), survey, answer.id());
   }

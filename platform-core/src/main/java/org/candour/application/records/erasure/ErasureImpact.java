@@ -70,7 +70,7 @@ public record ErasureImpact(
       String subject,
       List<JournalEntry> journal,
       Function<DraftRedaction.Kind, Drafts> count) {
-    ErasureRepository repository = request.tx().repository(ErasureRepository.class);
+    ErasureRepository repository = request.repository(ErasureRepository.class);
     return new ErasureImpact(
         count.apply(DraftRedaction.Kind.DRAFT_RETURN),
         count.apply(DraftRedaction.Kind.PRIVATE_NOTE),

@@ -75,9 +75,7 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
       List<Object> erasedDrafts) {
     Optional<Copies> copies =
         request
-            .tx()
-            .cases()
-            .byId(request.partnership(), inventory.subject())
+            .caseById(inventory.subject())
             .map(row -> new Copies(request, runner.fileTexts(), row, inventory.journal(), values))
             .map(Copies::includingReferrals);
     DraftRedaction redaction =

@@ -41,7 +41,6 @@ import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
@@ -109,10 +108,7 @@ record InventoryBuilder(RequestContext request) {
     }
     String caseId = opened.row().id();
     for (ReturnKey draft :
-        request
-            .tx()
-            .repository(ErasureRepository.class)
-            .draftReturns(request.partnership(), caseId)) {
+        request.repository(ErasureRepository.class).draftReturns(request.partnership(), caseId)) {
       draftReturn(draft, opened).ifPresent(targets::add);
     }
     privateNotes(caseId).ifPresent(targets::add);
@@ -179,7 +175,7 @@ record InventoryBuilder(RequestContext request) {
   private Optional<Inventory.Target> draftReturn(
       ReturnKey draft, RequestContext.OpenedCase opened) {
     ByteString erased = ByteString.of(JournalFormat.writeValue(new Value.Text(Redactor.MARKER)));
-    DraftReturnRepository returns = request.tx().repository(DraftReturnRepository.class);
+    DraftReturnRepository returns = request.repository(DraftReturnRepository.class);
     boolean hasAnswers =
         returns.of(request.partnership(), draft).stream()
             .anyMatch(row -> !row.content().equals(erased));
@@ -220,7 +216,6 @@ record InventoryBuilder(RequestContext request) {
   private Optional<Inventory.Target> privateNotes(String caseId) {
     List<OwnNoteRow> notes =
         request
-            .tx()
             .repository(ErasureRepository.class)
             .privateNotes(request.partnership(), caseId)
             .stream()
@@ -263,10 +258,7 @@ record InventoryBuilder(RequestContext request) {
           values(entry, accessible, field -> meetingLabel(entry.event(), field, caseByItem)));
     }
     for (MinutesTextRow row :
-        request
-            .tx()
-            .repository(DraftMinutesRepository.class)
-            .of(request.partnership(), body, meeting)) {
+        request.repository(DraftMinutesRepository.class).of(request.partnership(), body, meeting)) {
       Optional<String> caseId = Optional.ofNullable(caseByItem.get(row.part()));
       if (caseId.map(request::hasAccess).orElse(true)
           && row.content().length() > 0
@@ -315,7 +307,7 @@ record InventoryBuilder(RequestContext request) {
 
   private String partName(String part, Map<String, String> caseByItem) {
     return Optional.ofNullable(caseByItem.get(part))
-        .flatMap(caseId -> request.tx().cases().byId(request.partnership(), caseId))
+        .flatMap(caseId -> request.caseById(caseId))
         .map(row -> "Case " + row.reference())
         .orElseGet(() -> fieldName(part));
   }
@@ -383,7 +375,7 @@ record InventoryBuilder(RequestContext request) {
   }
 
   private List<JournalEntry> bodyJournal(String body) {
-    return request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+    return request.data().bodyJournal(body).entries();
   }
 
   /** One item for each value, except that the name and hash of a file are one item. */

@@ -12,7 +12,6 @@ import org.candour.application.common.journal.JournalFormat;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.minutes.DraftMinutesRepository;
 import org.candour.application.common.store.notes.NoteRepository;
 import org.candour.application.common.store.returns.DraftAnswerRow;
@@ -85,14 +84,13 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
   private void eraseDraft(Inventory.Target target) {
     PartnershipId partnership = context.partnership();
     if (target instanceof Inventory.DraftReturn draft) {
-      context.tx().repository(DraftReturnRepository.class).remove(partnership, draft.draft());
+      context.repository(DraftReturnRepository.class).remove(partnership, draft.draft());
       ByteString notice = ByteString.of(JournalFormat.writeValue(new Value.Text(Redactor.MARKER)));
       draft
           .noticeField()
           .ifPresent(
               field ->
                   context
-                      .tx()
                       .repository(DraftReturnRepository.class)
                       .put(
                           partnership,
@@ -104,7 +102,6 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
           .forEach(
               note ->
                   context
-                      .tx()
                       .repository(NoteRepository.class)
                       .put(partnership, note.withContent(MARKER)));
     } else if (target instanceof Inventory.SurveyComments survey) {
@@ -113,7 +110,6 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
       refuseIfOnHold(minutes);
       DraftRedaction.requireWritten(
           context
-              .tx()
               .repository(DraftMinutesRepository.class)
               .put(partnership, minutes.row().revised(MARKER)));
     }
@@ -122,8 +118,7 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
   /** The engine cannot see drafts, so it cannot tell which meeting or case they belong to. */
   private void refuseIfOnHold(Inventory.DraftMinutes minutes) {
     String body = minutes.row().body();
-    List<JournalEntry> journal =
-        context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+    List<JournalEntry> journal = context.data().bodyJournal(body).entries();
     boolean meetingHeld =
         RetentionStatus.hold(
                 MeetingRecords.in(journal).getOrDefault(minutes.row().meeting(), List.of()))

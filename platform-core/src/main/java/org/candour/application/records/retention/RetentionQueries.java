@@ -59,11 +59,11 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
   }
 
   LocalDate today() {
-    return LondonTime.dayOf(request.now());
+    return request.today();
   }
 
   List<JournalEntry> journal(String body) {
-    return request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+    return request.data().bodyJournal(body).entries();
   }
 
   RetentionStatus status(RequestContext.OpenedCase opened) {
@@ -178,7 +178,6 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
   List<String> drafts(RetainedRecordId.Meeting of, List<JournalEntry> entries) {
     Set<String> items = MeetingRecords.items(entries);
     return request
-        .tx()
         .repository(DraftMinutesRepository.class)
         .of(request.partnership(), of.body(), of.meeting())
         .stream()
@@ -218,8 +217,7 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
 
   Optional<RetentionView> view(RetainedRecordId.Meeting of) {
     PartnershipData data = request.data();
-    PartnershipData.StoredJournal journal =
-        data.journal(JournalSubject.ofBody(of.body()), Ids.ofBody(of.body()));
+    PartnershipData.StoredJournal journal = data.bodyJournal(of.body());
     BodyFile body = data.bodyFile(of.body(), journal, Optional.empty(), request.now());
     return Optional.ofNullable(MeetingRecords.in(journal.entries()).get(of.meeting()))
         .map(

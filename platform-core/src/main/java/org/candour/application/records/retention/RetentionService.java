@@ -153,7 +153,6 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
               RetentionStatus.of(recordId.meeting(), entries, queries.retention())));
       for (String part : queries.drafts(recordId, entries)) {
         context
-            .tx()
             .repository(DraftMinutesRepository.class)
             .remove(context.partnership(), recordId.body(), recordId.meeting(), part);
       }

@@ -157,9 +157,7 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
 
   private static Optional<HeldRecord> caseWithoutMinutes(RequestContext request, String caseId) {
     return request
-        .tx()
-        .cases()
-        .byId(request.partnership(), caseId)
+        .caseById(caseId)
         .flatMap(new SearchCandidates(request)::view)
         .map(view -> new RecordLoader(request).ofCase(view, List.of()));
   }

@@ -175,27 +175,15 @@ record PersonSearch(
     Map<String, String> names = request.data().names();
     return new SubjectAccessResults(
         results,
-        request
-            .tx()
-            .repository(SearchRepository.class)
-            .otherNoteAuthors(partnership, scope)
-            .stream()
+        request.repository(SearchRepository.class).otherNoteAuthors(partnership, scope).stream()
             .map(author -> PersonNames.nameOf(names, author))
             .sorted(NameComparator.UK)
             .toList(),
-        request
-            .tx()
-            .repository(FormDraftRepository.class)
-            .authors(partnership, request.now())
-            .stream()
+        request.repository(FormDraftRepository.class).authors(partnership, request.now()).stream()
             .map(author -> PersonNames.nameOf(names, author))
             .sorted(NameComparator.UK)
             .toList(),
-        request
-            .tx()
-            .repository(SearchRepository.class)
-            .agenciesWithDrafts(partnership, scope)
-            .stream()
+        request.repository(SearchRepository.class).agenciesWithDrafts(partnership, scope).stream()
             .map(request.caller().framework().register()::agencyName)
             .sorted(NameComparator.UK)
             .toList());

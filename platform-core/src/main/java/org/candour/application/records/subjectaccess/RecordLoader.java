@@ -263,7 +263,7 @@ record RecordLoader(RequestContext request) {
   /** The comments in a course's surveys. They are unattributed, but may name a person. */
   private List<RecordSection> surveyComments(CaseView view, List<String> omissions) {
     List<RecordSection> sections = new ArrayList<>();
-    SurveyRepository surveys = request.tx().repository(SurveyRepository.class);
+    SurveyRepository surveys = request.repository(SurveyRepository.class);
     for (ReviewStatus review : view.assessment().reviews()) {
       for (SurveyAudience audience :
           review.type().steps().stream().flatMap(step -> step.items().survey().stream()).toList()) {
@@ -273,7 +273,7 @@ record RecordLoader(RequestContext request) {
         Map<String, String> questions =
             new LearningJournal(view.history())
                     .course(review.review())
-                    .questions(audience, view.frameworks(), LondonTime.dayOf(request.now()))
+                    .questions(audience, view.frameworks(), request.today())
                     .stream()
                     .filter(question -> question.options().isEmpty())
                     .collect(Collectors.toMap(Field::id, Field::label));
@@ -316,7 +316,6 @@ record RecordLoader(RequestContext request) {
 
   private List<RecordSection> ownNotes(String caseId) {
     return request
-        .tx()
         .repository(NoteRepository.class)
         .of(request.partnership(), caseId, request.person())
         .stream()

@@ -95,7 +95,7 @@ public record ActionAccessPolicy(RequestContext request) {
   }
 
   Authority authority() {
-    return Authority.at(request.now(), request.data().history(), request.data().appointments());
+    return request.authority();
   }
 
   /** Lists the visible actions across all cases. */
@@ -128,9 +128,7 @@ public record ActionAccessPolicy(RequestContext request) {
         return true;
       }
       return request
-          .tx()
-          .cases()
-          .byId(request.partnership(), row.caseId())
+          .caseById(row.caseId())
           .flatMap(this::visibleIn)
           .flatMap(seen -> seen.plan().action(row.action()))
           .isPresent();

@@ -15,7 +15,6 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.reviews.actions.ActionAccessPolicy.VisibleActions;
-import org.candour.domain.time.LondonTime;
 
 /**
  * Lists actions across all cases. The projection selects the actions. Their text is loaded from
@@ -59,7 +58,7 @@ record ActionListQuery(
   private List<Row> rows(ActionSearchCriteria criteria, boolean withImported) {
     request.listings().refreshExpired();
     List<Row> rows = new ArrayList<>();
-    for (ActionItem item : actions.matching(criteria.filter(LondonTime.dayOf(request.now())))) {
+    for (ActionItem item : actions.matching(criteria.filter(request.today()))) {
       rows.add(new Row(item.row().by(), Optional.of(item), Optional.empty()));
     }
     if (withImported) {

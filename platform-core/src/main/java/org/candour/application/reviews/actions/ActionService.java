@@ -187,7 +187,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
 
   private static Map<String, Set<String>> overdue(RequestContext request) {
     return new ActionAccessPolicy(request)
-        .list(ActionFilter.open().before(LondonTime.dayOf(request.now()))).stream()
+        .list(ActionFilter.open().before(request.today())).stream()
             .collect(
                 Collectors.groupingBy(
                     ActionItem::reference,

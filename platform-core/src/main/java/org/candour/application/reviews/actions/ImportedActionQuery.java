@@ -12,7 +12,6 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
-import org.candour.domain.time.LondonTime;
 
 /** Reads imported actions for those who may read imported history. */
 record ImportedActionQuery(RequestContext request) {
@@ -28,9 +27,7 @@ record ImportedActionQuery(RequestContext request) {
           case WAITING -> List.of();
           case CLOSED, ALL -> history.withoutText();
         };
-    return actionsOf(reviews)
-        .filter(action -> criteria.matches(action, LondonTime.dayOf(request.now())))
-        .toList();
+    return actionsOf(reviews).filter(action -> criteria.matches(action, request.today())).toList();
   }
 
   /** Reads the text of actions, and returns them by id. */
@@ -69,6 +66,6 @@ record ImportedActionQuery(RequestContext request) {
   }
 
   private HistoryRepository repository() {
-    return request.tx().repository(HistoryRepository.class);
+    return request.repository(HistoryRepository.class);
   }
 }

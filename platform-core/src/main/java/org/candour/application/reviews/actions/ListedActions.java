@@ -68,7 +68,7 @@ final class ListedActions {
   }
 
   private ActionRepository repository() {
-    return request.tx().repository(ActionRepository.class);
+    return request.repository(ActionRepository.class);
   }
 
   private List<ActionItem> visible(List<ActionItem> items) {

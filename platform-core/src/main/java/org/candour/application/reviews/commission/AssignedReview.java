@@ -43,8 +43,7 @@ public record AssignedReview(
     long comments) {
 
   static List<AssignedReview> all(RequestContext request) {
-    Authority authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority authority = request.authority();
     Register register = request.caller().framework().register();
     if (authority.appointments().heldBy(request.person(), authority.day()).stream()
         .noneMatch(appointment -> register.isPerReview(appointment.holding()))) {
@@ -68,7 +67,6 @@ public record AssignedReview(
                     .collect(Collectors.toSet())));
     Map<String, List<ListRows.ReviewLine>> progress = new HashMap<>();
     request
-        .tx()
         .repository(ProgressRepository.class)
         .ofCases(request.partnership(), asReviewer.among(reviews), ids)
         .forEach(

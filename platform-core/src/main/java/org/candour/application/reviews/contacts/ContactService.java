@@ -18,7 +18,6 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.form.Option;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.validation.Authority;
@@ -63,7 +62,7 @@ public record ContactService(QueryRunner queries) {
 
   private static List<Option> candidates(RequestContext request, RequestContext.OpenedCase opened) {
     PartnershipData data = request.data();
-    Authority authority = Authority.at(request.now(), data.history(), data.appointments());
+    Authority authority = data.authorityAt(request.now());
     Set<PersonId> excluded = Engine.access(opened.caseFile()).excluded().keySet();
 
     return authority.appointments().all().stream()
@@ -83,7 +82,7 @@ public record ContactService(QueryRunner queries) {
   private static Option option(RequestContext request, PersonId person, LocalDate day) {
     PartnershipData data = request.data();
     String capacity = CapacityFormatter.of(person, data, request.caller().framework(), day);
-    return new Option(person.value(), PersonNames.nameOf(data.names(), person) + ", " + capacity);
+    return new Option(person.value(), data.nameOf(person) + ", " + capacity);
   }
 
   private static Optional<GeneratedPaper> buildLetter(

@@ -16,7 +16,6 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
@@ -201,6 +200,6 @@ final class DocumentsViewBuilder {
   }
 
   private String name(PersonId person) {
-    return PersonNames.nameOf(request.data().names(), person);
+    return request.data().nameOf(person);
   }
 }

@@ -35,7 +35,6 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.BusinessAgenda;
@@ -56,7 +55,7 @@ public record MeetingPublisher(
   /** Returns the meetings that wait for the caller. */
   public static List<Waiting> waiting(RequestContext request) {
     List<Waiting> waiting = new ArrayList<>();
-    DisclosureRepository repository = request.tx().repository(DisclosureRepository.class);
+    DisclosureRepository repository = request.repository(DisclosureRepository.class);
     for (DisclosureRepository.Task task : repository.tasks(request.partnership())) {
       if (task.person().equals(request.person().value())) {
         List<JournalEntry> journal = journal(request, task.body());
@@ -126,7 +125,6 @@ public record MeetingPublisher(
     requireEveryPaperRead(context.request(), texts);
     search.unlessLookedAt(command.lookedAtUnchecked()).ifPresent(MeetingPublisher::refuse);
     context
-        .tx()
         .repository(DisclosureRepository.class)
         .add(
             context.partnership(),
@@ -201,8 +199,7 @@ public record MeetingPublisher(
 
   private MeetingPublication publication(RequestContext request, Map<String, InspectedText> texts) {
     Optional<JournalEntry> submission = submission(request, body, meeting);
-    Authority authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority authority = request.authority();
     return new MeetingPublication(
         search(request, user.person(), texts),
         submission,
@@ -249,7 +246,7 @@ public record MeetingPublisher(
   }
 
   private static List<JournalEntry> journal(RequestContext request, String body) {
-    return request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+    return request.data().bodyJournal(body).entries();
   }
 
   private static BusinessAgenda agenda(RequestContext request, String body) {

@@ -183,11 +183,7 @@ public class PublicPageService {
                         + LondonTime.format(LondonTime.dayOf(on.since()))),
         !SandboxId.isSandbox(request.partnership()),
         Stream.concat(
-                request
-                    .tx()
-                    .repository(ReleaseRepository.class)
-                    .list(request.partnership())
-                    .stream(),
+                request.repository(ReleaseRepository.class).list(request.partnership()).stream(),
                 new PublicMeetings(
                         request.partnership(), request.tx(), request.data(), request.now())
                     .list().stream())
@@ -222,7 +218,6 @@ public class PublicPageService {
     }
     if (on != isOn(request.partnership(), request.tx())) {
       request
-          .tx()
           .repository(ReleaseRepository.class)
           .setPage(
               request.partnership(),

@@ -184,7 +184,7 @@ public class PublicationService {
                 opened.journal(),
                 new ReleaseEventMapper(now, release, context).eventsFor(command))
             .entries();
-    ReleaseRepository releases = context.tx().repository(ReleaseRepository.class);
+    ReleaseRepository releases = context.repository(ReleaseRepository.class);
     if (command instanceof PublicationCommand.PublishRelease) {
       search.requireCovered(release);
       MatterFollowUp.updateDuties(context, opened.row().kind());

@@ -54,8 +54,7 @@ final class PublicationViewBuilder {
     this.request = request;
     this.opened = opened;
     this.view = CaseService.currentView(request, opened);
-    this.authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    this.authority = request.authority();
     this.files =
         AttachmentService.files(request, opened.row().id(), view.history()).stream()
             .flatMap(file -> Stream.concat(Stream.of(file), file.earlier().stream()))
@@ -119,7 +118,6 @@ final class PublicationViewBuilder {
             .flatMap(
                 id ->
                     request
-                        .tx()
                         .repository(ReleaseRepository.class)
                         .find(request.partnership(), id)
                         .or(

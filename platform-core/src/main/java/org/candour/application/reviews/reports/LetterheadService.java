@@ -94,7 +94,7 @@ public record LetterheadService(QueryRunner queries) {
     if (!errors.isEmpty()) {
       return new Outcome.Refused<>(errors);
     }
-    request.tx().repository(LetterheadRepository.class).save(request.partnership(), row);
+    request.repository(LetterheadRepository.class).save(request.partnership(), row);
     return new Outcome.Done<>(row);
   }
 
@@ -143,7 +143,6 @@ public record LetterheadService(QueryRunner queries) {
   /** Returns the caller's letterhead within an existing request. */
   public static LetterheadRow stored(RequestContext request) {
     return request
-        .tx()
         .repository(LetterheadRepository.class)
         .find(request.partnership())
         .orElseGet(LetterheadRow::notSet);

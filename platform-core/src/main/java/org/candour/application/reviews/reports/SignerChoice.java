@@ -6,7 +6,6 @@ import java.util.Map;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.ReportSigners;
 import org.candour.engine.assessment.LazyList;
 
@@ -30,10 +29,7 @@ public record SignerChoice(
     List<PersonId> usual = signers.all();
     Map<PersonId, CoverPeriod> absences = new HashMap<>();
     for (PersonId person : usual) {
-      request
-          .data()
-          .cover(person, LondonTime.dayOf(request.now()))
-          .ifPresent(cover -> absences.put(person, cover));
+      request.data().cover(person, request.today()).ifPresent(cover -> absences.put(person, cover));
     }
     return new SignerChoice(
         usual,

@@ -22,9 +22,7 @@ import org.candour.engine.validation.Authority;
 record BusinessOwners(Framework framework, Authority authority, Map<String, String> names) {
   static BusinessOwners of(RequestContext request) {
     return new BusinessOwners(
-        request.caller().framework(),
-        Authority.at(request.now(), request.data().history(), request.data().appointments()),
-        request.data().names());
+        request.caller().framework(), request.authority(), request.data().names());
   }
 
   Stream<BusinessGroup> bodies() {

@@ -53,7 +53,7 @@ public record OpenItem(
       long late =
           LondonTime.lastDay(before)
               .plusDays(1)
-              .datesUntil(LondonTime.dayOf(request.now()).plusDays(1))
+              .datesUntil(request.today().plusDays(1))
               .filter(request.data().calendar()::isWorkingDay)
               .count();
       return new Due(before, target, !target, late);

@@ -86,7 +86,7 @@ record OpenMatter(
    * has none.
    */
   OpenItem item(Optional<OpenItem.Due> recurring) {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     return new OpenItem(
         report().isPresent() ? OpenItem.Kind.REPORT : OpenItem.Kind.MATTER,
         matter.reference(),

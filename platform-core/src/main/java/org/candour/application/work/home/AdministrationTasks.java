@@ -21,7 +21,6 @@ import org.candour.application.work.home.ListedTask.Kind;
 import org.candour.application.work.home.ListedTask.Timing;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 
 /** Finds the caller's tasks in running the partnership: its policy, people and messages. */
@@ -114,9 +113,7 @@ record AdministrationTasks(
                 new ListedTask(
                     Kind.POLICY,
                     "Revise your policy change",
-                    "Returned by "
-                        + PersonNames.nameOf(
-                            request.data().names(), answer.metadata().by().person()),
+                    "Returned by " + request.data().nameOf(answer.metadata().by().person()),
                     "/policy/draft",
                     Timing.arrived(answer.metadata().recorded())));
   }

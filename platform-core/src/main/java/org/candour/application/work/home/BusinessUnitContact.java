@@ -8,12 +8,9 @@ import org.candour.application.common.request.CapacityFormatter;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.tenancy.PersonNames;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.engine.validation.Authority;
 
 /** The member of the business unit whom an agency contact can ask for help. */
 public record BusinessUnitContact(String name, String role, Optional<String> telephone) {
@@ -33,9 +30,7 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
             .flatMap(file -> file.journal().stream())
             .map(entry -> entry.metadata().by().person())
             .toList();
-    return Authority.at(request.now(), data.history(), data.appointments())
-        .businessUnitMembers()
-        .stream()
+    return data.authorityAt(request.now()).businessUnitMembers().stream()
         .filter(person -> !excluded.contains(person) && !InvitedPerson.isProvisional(person))
         .min(
             Comparator.comparing((PersonId person) -> data.telephone(person).isEmpty())
@@ -44,12 +39,9 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
         .map(
             person ->
                 new BusinessUnitContact(
-                    PersonNames.nameOf(data.names(), person),
+                    data.nameOf(person),
                     CapacityFormatter.of(
-                        person,
-                        data,
-                        request.caller().framework(),
-                        LondonTime.dayOf(request.now())),
+                        person, data, request.caller().framework(), request.today()),
                     data.telephone(person)));
   }
 }

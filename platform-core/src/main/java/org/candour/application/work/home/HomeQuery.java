@@ -51,7 +51,6 @@ record HomeQuery(
     WorkListQueries lists = new WorkListQueries(request);
     Set<HomeList> withRows =
         request
-            .tx()
             .repository(HomeListRepository.class)
             .withRows(request.partnership(), request.person());
     AccessScope scope = lists.owingScope();
@@ -72,7 +71,8 @@ record HomeQuery(
     boolean contact = role == PrimaryRole.AGENCY_CONTACT;
     boolean chair = role == PrimaryRole.CHAIR;
     Instant end =
-        LondonTime.endOf(today().plusDays(to.everyCase() ? CALENDAR_DAYS : MEMBER_MEETING_DAYS));
+        LondonTime.endOf(
+            request.today().plusDays(to.everyCase() ? CALENDAR_DAYS : MEMBER_MEETING_DAYS));
     MeetingsAheadQuery ahead = new MeetingsAheadQuery(request, to);
     List<ListRows.MeetingRow> meetings = ahead.until(end);
     Optional<FigureQuery.Headlines> figures =
@@ -100,7 +100,7 @@ record HomeQuery(
     List<ListRows.MeetingRow> meetings =
         to.everyCase()
             ? List.of()
-            : ahead.until(LondonTime.endOf(today().plusDays(MEMBER_MEETING_DAYS)));
+            : ahead.until(LondonTime.endOf(request.today().plusDays(MEMBER_MEETING_DAYS)));
     return new HomeToday(
         caller,
         request.now(),
@@ -121,7 +121,7 @@ record HomeQuery(
   }
 
   MonthAhead monthAhead() {
-    Instant end = LondonTime.endOf(today().plusDays(CALENDAR_DAYS));
+    Instant end = LondonTime.endOf(request.today().plusDays(CALENDAR_DAYS));
     return new MonthAhead(
         request.caller(),
         request.now(),
@@ -140,12 +140,8 @@ record HomeQuery(
         : Optional.empty();
   }
 
-  private LocalDate today() {
-    return LondonTime.dayOf(request.now());
-  }
-
   private boolean isNewcomer() {
-    LocalDate since = today().minusDays(NEWCOMER_DAYS);
+    LocalDate since = request.today().minusDays(NEWCOMER_DAYS);
     return request.data().appointments().all().stream()
         .filter(appointment -> appointment.person().equals(request.person()))
         .allMatch(appointment -> appointment.from().isAfter(since));

@@ -26,8 +26,6 @@ import org.candour.application.work.home.ListedTask.Timing;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
-import org.candour.engine.validation.Authority;
 
 /** Finds what other people have sent the caller to decide, confirm or change. */
 record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> withRows) {
@@ -84,9 +82,7 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
       return Stream.empty();
     }
     Set<String> closed = new HashSet<>(closedTo(request.person()));
-    for (PersonId member :
-        Authority.at(request.now(), request.data().history(), request.data().appointments())
-            .businessUnitMembers()) {
+    for (PersonId member : request.authority().businessUnitMembers()) {
       if (!closed.isEmpty() && !member.equals(request.person())) {
         closed.retainAll(closedTo(member));
       }
@@ -131,7 +127,6 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
   /** Uses only the policy's words, because a sight of what the referrer typed has to be logged. */
   private String describe(String reference) {
     return request
-        .tx()
         .repository(PublicReferralRepository.class)
         .content(request.partnership(), reference)
         .map(content -> ReferralCodec.read(content.answers()))
@@ -178,7 +173,6 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
             "",
             "/text-to-check",
             request
-                .tx()
                 .repository(DisclosureRepository.class)
                 .firstRecorded(request.partnership(), texts)
                 .map(Timing::arrived)
@@ -240,6 +234,6 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
                         : "Confirm that you have briefed your staff",
                     item.title(),
                     TaskPaths.of("learning", "shared", item.id()),
-                    Timing.due(item.replyBy(), LondonTime.dayOf(request.now()))));
+                    Timing.due(item.replyBy(), request.today())));
   }
 }

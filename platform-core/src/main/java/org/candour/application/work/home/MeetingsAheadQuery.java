@@ -28,7 +28,7 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
    * that they sit on or chair.
    */
   List<ListRows.MeetingRow> until(Instant end) {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     Owner.ResolutionContext seats =
         request
             .caller()
@@ -68,7 +68,6 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
     return new HomeView.NextMeeting(
         meeting,
         request
-            .tx()
             .repository(PackRepository.class)
             .of(request.partnership(), Ids.ofBody(meeting.body()), about)
             .stream()

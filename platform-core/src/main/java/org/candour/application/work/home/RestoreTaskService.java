@@ -69,6 +69,6 @@ public record RestoreTaskService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static LostPeriodRepository periods(RequestContext request) {
-    return request.tx().repository(LostPeriodRepository.class);
+    return request.repository(LostPeriodRepository.class);
   }
 }

@@ -25,15 +25,11 @@ record DueReminderCalculator(MailEnqueuer context) {
    */
   private static final int MAX_DAYS_LATE = 7;
 
-  private LocalDate today() {
-    return LondonTime.dayOf(context.now());
-  }
-
   private ReminderSchedule defaultSchedule() {
     return context
         .data()
         .history()
-        .on(today())
+        .on(context.today())
         .map(Framework::reminders)
         .orElseGet(ReminderSchedule::defaults);
   }
@@ -59,12 +55,15 @@ record DueReminderCalculator(MailEnqueuer context) {
 
   /** Returns the first day that is too far ahead for any reminder. */
   LocalDate windowEnd() {
-    return context.data().calendar().after(today(), maximum(ReminderSchedule::longestBefore) + 1);
+    return context
+        .data()
+        .calendar()
+        .after(context.today(), maximum(ReminderSchedule::longestBefore) + 1);
   }
 
   /** Returns the earliest deadline that can still get a reminder. */
   LocalDate windowStart() {
-    LocalDate day = today();
+    LocalDate day = context.today();
     for (int left = maximum(ReminderSchedule::longestAfter); left > 0; left--) {
       do {
         day = day.minusDays(1);
@@ -79,7 +78,7 @@ record DueReminderCalculator(MailEnqueuer context) {
    */
   Optional<Reminder> dueReminder(Deadline item) {
     LocalDate last = LondonTime.lastDay(item.row().dueAt());
-    return last.equals(today()) && !item.row().dueAt().isAfter(context.now())
+    return last.equals(context.today()) && !item.row().dueAt().isAfter(context.now())
         ? Optional.empty()
         : dueReminder(of(item), last);
   }
@@ -118,17 +117,17 @@ record DueReminderCalculator(MailEnqueuer context) {
 
   /** Returns the reminder due today for a deadline with the given last day. */
   private Optional<Reminder> dueReminder(ReminderSchedule schedule, LocalDate last) {
-    return last.isBefore(today())
+    return last.isBefore(context.today())
         ? schedule
-            .after(workingDaysBetween(last, today()))
+            .after(workingDaysBetween(last, context.today()))
             .filter(
                 reminder ->
                     !context
                         .data()
                         .calendar()
                         .after(last, reminder.days())
-                        .isBefore(today().minusDays(MAX_DAYS_LATE)))
-        : schedule.before(workingDaysBetween(today(), last));
+                        .isBefore(context.today().minusDays(MAX_DAYS_LATE)))
+        : schedule.before(workingDaysBetween(context.today(), last));
   }
 
   /** Counts the working days after {@code from}, up to and including {@code to}. */

@@ -50,7 +50,7 @@ record DueReminders(
 
   static DueReminders read(MailEnqueuer context, DueReminderCalculator schedules) {
     PartnershipId partnership = context.partnership();
-    ReminderRepository repository = context.tx().repository(ReminderRepository.class);
+    ReminderRepository repository = context.repository(ReminderRepository.class);
     LocalDate end = schedules.windowEnd();
     Instant from = LondonTime.startOf(schedules.windowStart()).plusNanos(1000);
     Instant before = LondonTime.startOf(end).plusNanos(1000);
@@ -86,7 +86,6 @@ record DueReminders(
         privateTasks,
         requests,
         context
-            .tx()
             .repository(TaskRepository.class)
             .ofCases(partnership, deadlines.stream().map(Due::caseId).distinct().toList()),
         repository.access(partnership, caseIds));

@@ -190,7 +190,6 @@ public record NoticeService(QueryRunner queries) {
   private static void markSettled(MailEnqueuer context, List<OutboxRow> rows) {
     for (OutboxRow row : rows) {
       context
-          .tx()
           .repository(OutboxRepository.class)
           .end(
               context.partnership(),

@@ -63,8 +63,7 @@ record OverdueActionNotifier(MailEnqueuer context, MailBatch batch) {
       LoadedCase loaded,
       ReviewStatus review,
       ActionStatus action) {
-    Authority authority =
-        Authority.at(context.now(), context.data().history(), context.data().appointments());
+    Authority authority = context.authority();
     ActionOwners owners = ActionOwners.of(loaded.caseFile(), authority);
     String day = item.by().toString();
     Set<PersonId> passedOn =

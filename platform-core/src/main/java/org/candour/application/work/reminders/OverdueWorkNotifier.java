@@ -13,7 +13,6 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.validation.Authority;
 
 /** Notifies the additional recipients named by the policy that another party's work is overdue. */
 record OverdueWorkNotifier(MailEnqueuer context, MailBatch batch) {
@@ -56,7 +55,6 @@ record OverdueWorkNotifier(MailEnqueuer context, MailBatch batch) {
 
   private boolean representsOwningAgency(PersonId person, String owes) {
     return owes.startsWith(AGENCY)
-        && Authority.at(context.now(), context.data().history(), context.data().appointments())
-            .represents(person, owes.substring(AGENCY.length()));
+        && context.authority().represents(person, owes.substring(AGENCY.length()));
   }
 }

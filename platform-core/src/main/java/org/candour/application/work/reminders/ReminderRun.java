@@ -58,11 +58,7 @@ final class ReminderRun {
     this.due = DueReminders.read(context, schedules);
     this.quietSince = context.now().minus(ReminderService.QUIET_PERIOD);
     this.recentlyNotified =
-        context
-            .tx()
-            .repository(OutboxRepository.class)
-            .since(context.partnership(), quietSince)
-            .stream()
+        context.repository(OutboxRepository.class).since(context.partnership(), quietSince).stream()
             .map(row -> new Notified(row.person(), row.subject(), row.about()))
             .collect(Collectors.toSet());
     this.batch = new MailBatch(context);
@@ -94,7 +90,7 @@ final class ReminderRun {
   /** Returns those with a role who can be emailed or have cover, and the business unit. */
   private List<RequestContext> people() {
     PartnershipData data = context.data();
-    Authority authority = Authority.at(context.now(), data.history(), data.appointments());
+    Authority authority = data.authorityAt(context.now());
     return Stream.of(
             context.reachablePeople().stream(),
             context.reachablePeople().stream()
@@ -188,7 +184,7 @@ final class ReminderRun {
       Optional<PersonId> cover =
           context
               .data()
-              .cover(person, LondonTime.dayOf(context.now()))
+              .cover(person, context.today())
               .map(CoverPeriod::by)
               .filter(by -> due.accessTo(item.caseId()).admits(scopeOf(by)));
       remind(Stream.concat(Stream.of(person), cover.stream()).toList(), item, about, occurrence);

@@ -67,7 +67,7 @@ public record ReminderService(QueryRunner queries) {
   }
 
   private static boolean isWorkingTime(MailEnqueuer context) {
-    return context.data().calendar().isWorkingDay(LondonTime.dayOf(context.now()))
+    return context.data().calendar().isWorkingDay(context.today())
         && !LocalTime.ofInstant(context.now(), LondonTime.LONDON).isBefore(EARLIEST_TIME);
   }
 

@@ -56,7 +56,6 @@ public record SearchCandidates(RequestContext request) {
     return Stream.concat(
             accessibleCases().stream(),
             request
-                .tx()
                 .repository(MatterRepository.class)
                 .accessibleTo(request.partnership(), scope())
                 .stream())
@@ -67,9 +66,7 @@ public record SearchCandidates(RequestContext request) {
   public Optional<CaseView> view(CaseRow row) {
     // The row may come from an earlier transaction, and its tag selects the cached journal.
     return request
-        .tx()
-        .cases()
-        .byId(request.partnership(), row.id())
+        .caseById(row.id())
         .flatMap(request::open)
         .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
         .filter(view -> view.toDeclare().isEmpty());
@@ -92,7 +89,6 @@ public record SearchCandidates(RequestContext request) {
   /** The ids of the cases on which one of the user's own notes matches. */
   public Set<String> casesWithOwnNote(Predicate<String> matcher) {
     return request
-        .tx()
         .repository(SearchRepository.class)
         .notesBy(request.partnership(), request.person())
         .stream()
@@ -104,7 +100,7 @@ public record SearchCandidates(RequestContext request) {
   /** The meetings whose minutes or files may match, the newest first. */
   public List<MeetingRow> meetings(Predicate<String> matcher, AttachmentSearch.Matches inFiles) {
     List<MinutesTextRow> drafts =
-        request.tx().repository(SearchRepository.class).draftMinutes(request.partnership());
+        request.repository(SearchRepository.class).draftMinutes(request.partnership());
     List<MeetingRow> meetings = new ArrayList<>();
     for (String body : readableBodies()) {
       Stream<String> inDrafts =
@@ -122,8 +118,7 @@ public record SearchCandidates(RequestContext request) {
   }
 
   private List<String> readableBodies() {
-    Authority today =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    Authority today = request.authority();
     return request.data().history().versions().stream()
         .flatMap(framework -> framework.bodies().keySet().stream())
         .distinct()

@@ -168,7 +168,7 @@ sealed interface DatedWork {
     }
 
     private TaskRepository tasks() {
-      return request.tx().repository(TaskRepository.class);
+      return request.repository(TaskRepository.class);
     }
   }
 }

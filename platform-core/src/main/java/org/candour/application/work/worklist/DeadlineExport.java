@@ -98,7 +98,7 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
   /** Describes the open delays that the caller may see, by case reference and review. */
   private static Map<List<String>, String> delays(RequestContext request) {
     AccessScope scope = new WorkListQueries(request).to();
-    ProgressRepository progress = request.tx().repository(ProgressRepository.class);
+    ProgressRepository progress = request.repository(ProgressRepository.class);
     List<String> live =
         progress.worstFirst(request.partnership(), scope, Set.of(), Integer.MAX_VALUE).stream()
             .map(key -> key.caseId())

@@ -33,7 +33,7 @@ record FilteredCaseQuery(WorkListQueries lists) {
       PageOfCases page = request.tx().cases().list(request.partnership(), scope, cases, number);
       return page(page.rows(), number, page.total(), false);
     }
-    ProgressRepository progress = request.tx().repository(ProgressRepository.class);
+    ProgressRepository progress = request.repository(ProgressRepository.class);
     long skip = (number - 1L) * PageOfCases.SIZE;
     if (scope.everyCase()) {
       return page(

@@ -54,7 +54,7 @@ public final class OwnWork {
 
   /** Counts the work that is due by the end of today, stopping at {@code maximum}. */
   public int countDueByTonight(int maximum) {
-    Instant after = LondonTime.endOf(LondonTime.dayOf(request.now())).plusSeconds(1);
+    Instant after = LondonTime.endOf(request.today()).plusSeconds(1);
     return (int)
         Math.min(
             maximum,

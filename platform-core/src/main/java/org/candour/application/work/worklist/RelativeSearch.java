@@ -25,7 +25,6 @@ record RelativeSearch(RequestContext request) {
             .distinct()
             .toList();
     return request
-        .tx()
         .repository(SearchRepository.class)
         .casesWithShortValue(request.partnership(), groups);
   }

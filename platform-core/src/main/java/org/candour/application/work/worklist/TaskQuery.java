@@ -95,7 +95,7 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
   }
 
   private TaskRepository repository() {
-    return request.tx().repository(TaskRepository.class);
+    return request.repository(TaskRepository.class);
   }
 
   private List<ListRows.OpenTask> rows(List<OpenTaskItem> items) {

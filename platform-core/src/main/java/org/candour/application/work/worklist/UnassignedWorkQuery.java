@@ -34,8 +34,7 @@ record UnassignedWorkQuery(RequestContext request) {
    * @param day the first day without the appointment
    */
   ListRows.LeftVacant leftVacantBy(Appointment appointment, LocalDate day) {
-    Instant moment =
-        day.isAfter(LondonTime.dayOf(request.now())) ? LondonTime.startOf(day) : request.now();
+    Instant moment = day.isAfter(request.today()) ? LondonTime.startOf(day) : request.now();
     Appointments without = all().without(appointment);
     List<Appointment> more = new ArrayList<>(without.all());
     more.add(appointment.withEnd(Optional.empty(), Optional.empty()));

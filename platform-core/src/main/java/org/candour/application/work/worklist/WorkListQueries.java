@@ -35,7 +35,6 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.tasks.TaskOwner;
-import org.candour.engine.validation.Authority;
 
 /**
  * Builds the list pages from projections, with one SQL statement per list regardless of the number
@@ -170,8 +169,7 @@ public record WorkListQueries(RequestContext request) {
   public AccessScope owingScope() {
     Set<String> codes = callerOwnerCodes();
     codes.removeIf(code -> !TaskOwner.codeFor(code).equals(code));
-    if (Authority.at(request.now(), request.data().history(), request.data().appointments())
-        .isIndependentChair(request.person())) {
+    if (request.authority().isIndependentChair(request.person())) {
       request.caller().agencies().forEach(agency -> codes.remove("agency:" + agency));
     }
     codes.add(TaskOwner.codeOf(request.person()));
@@ -223,7 +221,7 @@ public record WorkListQueries(RequestContext request) {
             .caller()
             .framework()
             .seats(request.data().appointments().at(request.now()), Facts.none());
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     Set<String> ownerCodes = new HashSet<>();
     request.caller().agencies().forEach(a -> ownerCodes.add("agency:" + a));
     ownerCodes.add(Owner.FamilyContact.of(request.person()).code());

@@ -242,7 +242,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
    * force that has it.
    */
   private Optional<Step> step(DueRow row) {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     List<Framework> untilNow =
         newestFirst().filter(framework -> !framework.inForceFrom().isAfter(today)).toList();
     for (Framework framework : untilNow) {
