@@ -74,8 +74,7 @@ record ProgressEventMapper(CommandContext context, CaseRow row) {
     boolean publishes =
         loaded
             .assessment()
-            .review(command.review())
-            .flatMap(review -> review.type().step(command.step()))
+            .stepDefinition(command.review(), command.step())
             .flatMap(PublicationRules::of)
             .isPresent();
     if (publishes

@@ -60,9 +60,7 @@ public record ReturnReadCheck(
   }
 
   private boolean isDecisionMaker(PersonId person, String agency) {
-    Authority authority =
-        Authority.at(
-            request.now(), opened.caseFile().frameworks(), opened.caseFile().appointments());
+    Authority authority = opened.caseFile().authorityAt(request.now());
     return !authority.represents(person, agency)
         && !authority.isBusinessUnit(person)
         && opened
@@ -75,8 +73,7 @@ public record ReturnReadCheck(
   private boolean isDecisionMaker(ReviewStatus review, PersonId person, Authority authority) {
     return opened
         .caseFile()
-        .frameworks()
-        .version(review.version())
+        .frameworkOf(review)
         .map(version -> authority.seats(version, opened.assessment().facts()))
         .filter(
             seats ->

@@ -219,8 +219,7 @@ record AgendaItemCommandHandler(
   private boolean isEndorsement(
       ItemStanding item, CaseRow row, PartnershipData.StoredJournal ofCase) {
     return currentAssessment(row, ofCase)
-        .review(item.review())
-        .flatMap(review -> review.type().step(item.step()))
+        .stepDefinition(item.review(), item.step())
         .filter(Step.Endorsement.class::isInstance)
         .isPresent();
   }
@@ -263,8 +262,7 @@ record AgendaItemCommandHandler(
       ItemStanding item, CaseRow row, PartnershipData.StoredJournal ofCase) {
     Assessment assessment = currentAssessment(row, ofCase);
     return assessment
-        .review(item.review())
-        .flatMap(review -> review.step(item.step()))
+        .step(item.review(), item.step())
         .filter(step -> isThisBody(step.takenBy(assessment.facts())))
         .flatMap(StepStatus::escalationPosition)
         .map(

@@ -162,8 +162,7 @@ record MeetingRescheduler(
             work.change().data().asCaseFile(row.id(), journalOfCase),
             work.cases().latest(journalOfCase.entries()),
             work.now())
-        .review(item.review())
-        .flatMap(review -> review.step(item.step()))
+        .step(item.review(), item.step())
         .map(StepStatus::isDone)
         .orElse(true);
   }

@@ -81,8 +81,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
       return AccessDecision.denied();
     }
     // A partnership-wide post settles access, so compute the list of reasons only if it is read.
-    Authority authority =
-        Authority.at(whole.about(), caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(whole.about());
     return authority.partnershipWidePost(person).isPresent()
         ? new AccessDecision(true, new LazyList<>(reasons))
         : new AccessDecision(reasons.get());

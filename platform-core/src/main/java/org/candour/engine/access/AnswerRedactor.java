@@ -61,8 +61,7 @@ final class AnswerRedactor {
   AnswerRedactor(CaseFile caseFile, Assessment assessment, CaseReader reader) {
     this.caseFile = caseFile;
     this.assessment = assessment;
-    this.authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    this.authority = caseFile.authorityAt(assessment.about());
     this.reader = reader;
     this.person = reader.person();
     this.agencies =
@@ -297,8 +296,7 @@ final class AnswerRedactor {
         && file.agency().filter(agency -> !authority.represents(person, agency)).isPresent()
         && !authority.isBusinessUnit(entry.metadata().by().person())
         && file.of()
-            .flatMap(
-                key -> assessment.review(key.review()).flatMap(review -> review.step(key.step())))
+            .flatMap(key -> assessment.step(key.review(), key.step()))
             .filter(step -> !step.byAgency().containsKey(file.agency().get()))
             .isPresent();
   }

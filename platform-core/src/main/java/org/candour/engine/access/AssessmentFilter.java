@@ -162,7 +162,7 @@ record AssessmentFilter(
             });
     if (reader.duties(review).findAny().isPresent()) {
       // A notice to a national body states when the incident happened and how serious it was.
-      caseFile.frameworks().version(review.version()).stream()
+      caseFile.frameworkOf(review).stream()
           .flatMap(framework -> framework.facts().values().stream())
           .filter(fact -> !fact.personal())
           .forEach(fact -> needed.add(fact.id()));

@@ -50,8 +50,7 @@ final class CaseReader {
     this.caseFile = caseFile;
     this.assessment = assessment;
     this.person = person;
-    this.authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    this.authority = caseFile.authorityAt(assessment.about());
     this.audits = authority.partnershipWidePost(person).isPresent();
     AccessRules rules = new AccessRules(caseFile, assessment);
     this.reviews =
@@ -330,8 +329,7 @@ final class CaseReader {
       return agencies(review).involved().stream().anyMatch(this::represents);
     }
     return caseFile
-            .frameworks()
-            .version(review.version())
+            .frameworkOf(review)
             .filter(
                 version ->
                     owner.isHeldBy(

@@ -26,7 +26,6 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.CaseAssessor;
 import org.candour.engine.family.Family;
-import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
 
 /**
@@ -231,9 +230,7 @@ public record CaseVisibilityFilter(
         restrictedFrom(reader).withoutQuotations(blind.without(blind.hidden(), caseFile.journal()));
     ActionPlan plan =
         now.plan().isEmpty() ? now.plan() : ActionPlan.of(journal.asOf(now.knownAt()).known());
-    ActionOwners owners =
-        ActionOwners.of(
-            caseFile, Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments()));
+    ActionOwners owners = ActionOwners.of(caseFile, caseFile.authorityAt(now.about()));
     return new ActionPlan(
         List.of(),
         plan.actions().stream().filter(action -> owners.includes(person, action)).toList());
@@ -274,7 +271,7 @@ public record CaseVisibilityFilter(
   }
 
   private static boolean has(Assessment assessment, ReviewStepKey step) {
-    return assessment.review(step.review()).flatMap(review -> review.step(step.step())).isPresent();
+    return assessment.step(step.review(), step.step()).isPresent();
   }
 
   /**

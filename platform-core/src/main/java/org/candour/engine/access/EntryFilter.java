@@ -193,7 +193,7 @@ final class EntryFilter {
   /** Whether it belongs to a step that the quotes or the costs opened, and so may repeat them. */
   private boolean isAboutCosts(JournalEvent event) {
     return ReviewStepKey.from(event)
-        .flatMap(key -> assessment.review(key.review()).flatMap(r -> r.type().step(key.step())))
+        .flatMap(key -> assessment.stepDefinition(key.review(), key.step()))
         .filter(Step::concernsCosts)
         .isPresent();
   }

@@ -12,7 +12,6 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.participants.AccessRecord;
-import org.candour.engine.validation.Authority;
 
 /**
  * Finds the declarations that a person must still make, under the framework in force, before seeing
@@ -32,9 +31,7 @@ public final class OutstandingDeclarations {
             .orElse(List.of());
     if (asked.isEmpty()
         || assessment.matter().isPresent()
-        || Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments())
-            .partnershipWidePost(person)
-            .isPresent()) {
+        || caseFile.authorityAt(assessment.about()).partnershipWidePost(person).isPresent()) {
       return List.of();
     }
     Set<String> declared =

@@ -55,7 +55,7 @@ public record PaperAccessPolicy(
    * does not say.
    */
   public List<Reason> restrictions(Paper paper, PersonId person) {
-    Authority authority = Authority.at(at, caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(at);
     Owner.ResolutionContext seats = authority.seats(framework, now.facts());
     List<Paper.Access> applicable =
         paper.seenBy().stream()

@@ -56,7 +56,7 @@ record PlanReaders(CaseFile caseFile, Assessment whole) {
   }
 
   private Stream<String> codes(Owner owner, ReviewStatus review) {
-    return caseFile.frameworks().version(review.version()).stream()
+    return caseFile.frameworkOf(review).stream()
         .flatMap(framework -> codes(owner, review, framework));
   }
 

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Post;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
@@ -45,7 +44,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
 
   /** Returns the names of the recipients for which the service has no one to notify. */
   public List<String> unreachable(Owner recipient) {
-    Optional<Framework> version = caseFile.frameworks().version(review.version());
+    Optional<Framework> version = caseFile.frameworkOf(review);
     Set<PersonId> excluded = access().excluded().keySet();
     if (recipient instanceof Owner.HolderOf holderOf
         && version.filter(framework -> requiredInEveryAgency(holderOf, framework)).isPresent()) {
@@ -120,7 +119,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
   }
 
   private Authority authority() {
-    return Authority.at(whole.about(), caseFile.frameworks(), caseFile.appointments());
+    return caseFile.authorityAt(whole.about());
   }
 
   private Stream<PersonId> resolve(Owner recipient) {
@@ -145,12 +144,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
 
   private Stream<PersonId> peopleMatching(Predicate<PersonId> condition) {
     Authority authority = authority();
-    return authority
-        .appointments()
-        .on(authority.day())
-        .map(Appointment::person)
-        .distinct()
-        .filter(condition);
+    return authority.people().filter(condition);
   }
 
   /** Returns the agencies that a recipient refers to, or empty if it is not an agency. */

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
@@ -90,7 +89,7 @@ public record ReportSigners(
   }
 
   private Authority authority() {
-    return Authority.at(now.about(), caseFile.frameworks(), caseFile.appointments());
+    return caseFile.authorityAt(now.about());
   }
 
   private Stream<StepStatus> decisions() {
@@ -119,15 +118,12 @@ public record ReportSigners(
 
   private Stream<PersonId> holders(Owner owner) {
     Authority authority = authority();
-    return caseFile.frameworks().version(review.version()).stream()
+    return caseFile.frameworkOf(review).stream()
         .map(framework -> authority.seats(framework, now.facts()))
         .flatMap(
             seats ->
                 authority
-                    .appointments()
-                    .on(authority.day())
-                    .map(Appointment::person)
-                    .distinct()
+                    .people()
                     .filter(person -> owner.isHeldBy(person, authority.day(), seats)));
   }
 

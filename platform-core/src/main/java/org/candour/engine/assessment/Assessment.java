@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 
@@ -220,6 +222,21 @@ public record Assessment(
       }
     }
     return caseDuties().filter(duties -> duties.review().equals(id));
+  }
+
+  /** Returns the status of a review's step. */
+  public Optional<StepStatus> step(String review, String step) {
+    return review(review).flatMap(found -> found.step(step));
+  }
+
+  /** Returns a step as its review's type defines it, even if its status is hidden. */
+  public Optional<Step> stepDefinition(String review, String step) {
+    return review(review).flatMap(found -> found.type().step(step));
+  }
+
+  /** Returns the steps of every review, and the duties of the case itself. */
+  public Stream<StepStatus> steps() {
+    return all().stream().flatMap(review -> review.steps().stream());
   }
 
   /** Returns all open deadlines of the case and its reviews, soonest first. */

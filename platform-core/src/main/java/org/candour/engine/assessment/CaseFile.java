@@ -2,12 +2,15 @@ package org.candour.engine.assessment;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.contacts.Contacts;
+import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
 
 /**
@@ -38,6 +41,15 @@ public record CaseFile(
    */
   public Appointments appointmentsAt(Instant moment) {
     return appointments.at(moment);
+  }
+
+  public Authority authorityAt(Instant moment) {
+    return Authority.at(moment, frameworks, appointments);
+  }
+
+  /** Returns the version of the framework that a review runs under. */
+  public Optional<Framework> frameworkOf(ReviewStatus review) {
+    return frameworks.version(review.version());
   }
 
   /** Returns a copy with only these entries. */

@@ -66,8 +66,7 @@ public final class PlanRequirements {
         .flatMap(
             key ->
                 assessment
-                    .review(key.review())
-                    .flatMap(review -> review.step(key.step()))
+                    .step(key.review(), key.step())
                     .filter(step -> step.step().items().makesPlan())
                     .filter(
                         step ->

@@ -240,7 +240,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
 
   private OwnerVacancyCheck responsible(
       Framework framework, CaseJournalIndex index, ReviewStatus review) {
-    Authority then = Authority.at(about, caseFile.frameworks(), caseFile.appointments());
+    Authority then = caseFile.authorityAt(about);
     return new OwnerVacancyCheck(
         then.seats(framework, index.facts()),
         then.day(),

@@ -42,8 +42,7 @@ public record CaseProposalValidator(
     List<Reason> refused = new ArrayList<>(EventTimeRule.check(proposal));
     CaseFile current = caseFile;
     List<JournalEntry> entries = new ArrayList<>();
-    Authority authority =
-        Authority.at(proposal.now(), caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(proposal.now());
     OverrideContext override = OverrideContext.of(proposal, authority);
     for (JournalEvent proposed : proposal.events()) {
       CaseFile then = asThen(current, proposed);

@@ -51,12 +51,7 @@ record ContactValidator(
               .withRemedy("Ask the business unit to record it.");
       result.addViolation(
           ReviewStepKey.from(event)
-              .flatMap(
-                  key ->
-                      context
-                          .assessment()
-                          .review(key.review())
-                          .flatMap(review -> review.type().step(key.step())))
+              .flatMap(key -> context.assessment().stepDefinition(key.review(), key.step()))
               .map(step -> refusal.withRule(step.rule()))
               .orElse(refusal));
     } else {

@@ -138,8 +138,7 @@ final class EndorsementValidator {
     if (step.rule().level().compareTo(Enforcement.REFUSE_UNLESS_REASON) > 0) {
       context
           .assessment()
-          .review(review)
-          .flatMap(status -> status.step(step.of()))
+          .step(review, step.of())
           .filter(decision -> !decision.isDone())
           .ifPresent(
               decision ->
@@ -159,8 +158,7 @@ final class EndorsementValidator {
       ValidationResult result) {
     context
         .assessment()
-        .review(review)
-        .flatMap(reviewStatus -> reviewStatus.step(step.of()))
+        .step(review, step.of())
         .ifPresent(
             decision -> {
               context.checkNotBlocked(review, decision, option, result);

@@ -100,7 +100,7 @@ record MeetingRecordResponseValidator(
 
   private Optional<StepStatus> step(KnownEntry entry) {
     return ReviewStepKey.from(entry.event())
-        .flatMap(key -> context.assessment().review(key.review()).flatMap(r -> r.step(key.step())));
+        .flatMap(key -> context.assessment().step(key.review(), key.step()));
   }
 
   /** The step may have been decided differently in the meantime. */

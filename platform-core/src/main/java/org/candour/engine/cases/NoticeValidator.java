@@ -26,8 +26,7 @@ final class NoticeValidator {
         result);
     context
         .assessment()
-        .review(noticeSent.review())
-        .flatMap(review -> review.step(noticeSent.step()))
+        .step(noticeSent.review(), noticeSent.step())
         .map(StepStatus::step)
         .filter(Step.Obligation.class::isInstance)
         .ifPresent(step -> requireRecipients(noticeSent, (Step.Obligation) step, result));

@@ -98,12 +98,7 @@ final class ObligationValidator {
               .isPresent();
       boolean confirmsMinutes =
           step.completedBy(MeetingTask.Kind.MINUTES)
-              .flatMap(
-                  decision ->
-                      context
-                          .assessment()
-                          .review(stepDone.review())
-                          .flatMap(review -> review.type().step(decision)))
+              .flatMap(decision -> context.assessment().stepDefinition(stepDone.review(), decision))
               .filter(decision -> context.holds(decision.owner()))
               .isPresent();
       if (!recordsMeeting && !confirmsMinutes) {

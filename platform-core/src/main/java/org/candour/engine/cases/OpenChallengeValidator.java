@@ -39,8 +39,7 @@ record OpenChallengeValidator(CaseContext context, ValidationResult result) {
       String outcome = ReviewJournalIndex.outcomeOf(event).orElse("");
       context
           .assessment()
-          .review(key.review())
-          .flatMap(review -> review.type().step(key.step()))
+          .stepDefinition(key.review(), key.step())
           .filter(step -> Challenges.sentBackBy(step, outcome).isEmpty())
           .ifPresent(step -> validateStep(key.review(), step));
     }

@@ -65,7 +65,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
 
   private void recheckDecisions(ReviewStatus review, List<Attention> found) {
     StepPrerequisites prerequisites = new StepPrerequisites(id -> review.step(id).orElseThrow());
-    Optional<Framework> framework = caseFile.frameworks().version(review.version());
+    Optional<Framework> framework = caseFile.frameworkOf(review);
     for (StepStatus status : review.steps()) {
       if (status.step() instanceof Step.Decision step
           && status.state() == StepStatus.State.MET

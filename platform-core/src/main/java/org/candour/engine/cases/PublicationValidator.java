@@ -326,8 +326,7 @@ record PublicationValidator(
     Optional<Step> step =
         context
             .assessment()
-            .review(done.review())
-            .flatMap(review -> review.type().step(done.step()))
+            .stepDefinition(done.review(), done.step())
             .filter(found -> PublicationRules.of(found).isPresent());
     if (step.isEmpty()
         || !ReleaseStatus.of(done.review(), done.step(), caseFile.journal()).editions().isEmpty()) {

@@ -205,7 +205,7 @@ public final class ReportTextChecks {
             .max(Instant::compareTo)
             .orElseThrow();
     Assessment assessment = new CaseAssessor(then, recorded, recorded).assessStatusOnly();
-    Framework framework = caseFile.frameworks().version(review.version()).orElseThrow();
+    Framework framework = caseFile.frameworkOf(review).orElseThrow();
     ReviewAnswers answers =
         new ReviewAnswers(
             framework,

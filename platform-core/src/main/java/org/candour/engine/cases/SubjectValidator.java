@@ -44,7 +44,7 @@ record SubjectValidator(CaseContext context, Family family, ValidationResult res
     Framework framework =
         reviews.stream()
             .reduce((earlier, later) -> later)
-            .flatMap(review -> context.caseFile().frameworks().version(review.version()))
+            .flatMap(review -> context.caseFile().frameworkOf(review))
             .orElse(context.framework());
     SubjectFields fields = new SubjectFields(framework);
     List<Reason> invalid =

@@ -22,10 +22,7 @@ import org.candour.engine.validation.Authority;
  */
 public record ChallengeRespondents(CaseFile caseFile, Assessment assessment, Authority authority) {
   public static ChallengeRespondents in(CaseFile caseFile, Assessment assessment) {
-    return new ChallengeRespondents(
-        caseFile,
-        assessment,
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments()));
+    return new ChallengeRespondents(caseFile, assessment, caseFile.authorityAt(assessment.about()));
   }
 
   /**
@@ -92,8 +89,7 @@ public record ChallengeRespondents(CaseFile caseFile, Assessment assessment, Aut
   private boolean holds(PersonId person, Owner owner, ReviewStatus review) {
     return !(owner instanceof Owner.ByAgency)
         && caseFile
-            .frameworks()
-            .version(review.version())
+            .frameworkOf(review)
             .filter(
                 version ->
                     owner.isHeldBy(

@@ -111,9 +111,7 @@ public record DocumentBinder(Assessment assessment, Journal journal) {
 
   static Optional<Step> stepOf(JournalEvent event, Assessment assessment) {
     return ReviewStepKey.from(event)
-        .flatMap(
-            key ->
-                assessment.review(key.review()).flatMap(review -> review.type().step(key.step())));
+        .flatMap(key -> assessment.stepDefinition(key.review(), key.step()));
   }
 
   /** Returns the outcome with which an event completes its step, or empty if it does not. */

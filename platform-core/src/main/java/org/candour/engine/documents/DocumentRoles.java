@@ -1,7 +1,6 @@
 package org.candour.engine.documents;
 
 import java.util.stream.Stream;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewDocument;
@@ -21,9 +20,8 @@ public record DocumentRoles(
 
   public static DocumentRoles of(
       CaseFile caseFile, Assessment assessment, ReviewStatus review, ReviewDocument document) {
-    Authority authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
-    Framework framework = caseFile.frameworks().version(review.version()).orElseThrow();
+    Authority authority = caseFile.authorityAt(assessment.about());
+    Framework framework = caseFile.frameworkOf(review).orElseThrow();
     return new DocumentRoles(
         document,
         authority,
@@ -51,6 +49,6 @@ public record DocumentRoles(
 
   /** Returns everyone who has a role in the partnership today. */
   public Stream<PersonId> people() {
-    return authority.appointments().on(authority.day()).map(Appointment::person).distinct();
+    return authority.people();
   }
 }

@@ -35,8 +35,7 @@ public record AssignedTask(String review, String step, Offer.Act act) {
 
   /** Returns the available actions that this person may take. */
   public static Set<AssignedTask> of(PersonId person, CaseFile caseFile, Assessment assessment) {
-    Authority authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(assessment.about());
     return authority.isBusinessUnit(person)
         ? all(assessment)
         : assessment.all().stream()
@@ -55,18 +54,14 @@ public record AssignedTask(String review, String step, Offer.Act act) {
    */
   public static Set<AssignedTask> reportOnly(
       PersonId person, CaseFile caseFile, Assessment assessment) {
-    Authority authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(assessment.about());
     if (!authority.isBusinessUnit(person)) {
       return Set.of();
     }
     Set<AssignedTask> tasks = new HashSet<>();
     for (ReviewStatus review : assessment.all()) {
       Optional<Owner.ResolutionContext> seats =
-          caseFile
-              .frameworks()
-              .version(review.version())
-              .map(version -> authority.seats(version, assessment.facts()));
+          caseFile.frameworkOf(review).map(version -> authority.seats(version, assessment.facts()));
       for (Offer offer : review.offers()) {
         List<Owner> owners =
             review.step(offer.step()).stream()
@@ -106,7 +101,7 @@ public record AssignedTask(String review, String step, Offer.Act act) {
       Authority authority,
       CaseFile caseFile,
       Assessment assessment) {
-    Optional<Framework> framework = caseFile.frameworks().version(review.version());
+    Optional<Framework> framework = caseFile.frameworkOf(review);
     Optional<StepStatus> step = review.step(offer.step());
     if (framework.isEmpty() || step.isEmpty()) {
       return false;

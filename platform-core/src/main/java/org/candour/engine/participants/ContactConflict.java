@@ -20,8 +20,7 @@ public record ContactConflict(AgencyReturn of, PersonId person) {
     if (conflicted.isEmpty()) {
       return List.of();
     }
-    Authority authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(assessment.about());
     return AgencyReturn.in(assessment).stream()
         .filter(owed -> owed.status().isOwed())
         .flatMap(

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.body.Attendee;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.JournalEntry;
@@ -61,7 +60,7 @@ public record MemberResponses(
         new MemberSeating(
             framework.register(),
             framework.body(owner.body()).orElseThrow(),
-            Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments()),
+            caseFile.authorityAt(assessment.about()),
             assessment.facts());
     Journal journal = caseFile.journal().asOf(assessment.knownAt());
     long since = lastOutcome(journal, review.review(), status.step());
@@ -141,10 +140,7 @@ public record MemberResponses(
     Authority authority = seating.authority();
     List<PersonId> others =
         authority
-            .appointments()
-            .on(authority.day())
-            .map(Appointment::person)
-            .distinct()
+            .people()
             .filter(person -> !excluded.contains(person) && !latest.containsKey(person))
             .toList();
     Map<String, Integer> unanswered = new HashMap<>(seating.filled());

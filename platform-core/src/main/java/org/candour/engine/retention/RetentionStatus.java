@@ -178,9 +178,7 @@ public record RetentionStatus(
             journal.stream().limit(1).map(entry -> entry.metadata().happened()),
             assessment.reviews().stream().map(ReviewStatus::opened),
             assessment.closure().stream().map(CaseClosure::when),
-            assessment.all().stream()
-                .flatMap(review -> review.steps().stream())
-                .flatMap(s -> s.met().stream()),
+            assessment.steps().flatMap(s -> s.met().stream()),
             actions.stream()
                 .flatMap(action -> action.updates().stream())
                 .map(ActionStatus.Update::when))

@@ -96,8 +96,7 @@ record AgencyTasks(
 
   /** The business unit answers, but the policy may let only one of its roles move the date. */
   private TaskOwner grantorInBusinessUnit() {
-    Authority authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(assessment.about());
     return status.due().stream()
         .flatMap(due -> status.extensionGrantors(due).stream())
         .filter(
@@ -151,10 +150,7 @@ record AgencyTasks(
     return AccessRecord.of(caseFile.journal())
         .representativesOf(agency)
         .contact()
-        .filter(
-            person ->
-                !Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments())
-                    .represents(person, agency))
+        .filter(person -> !caseFile.authorityAt(assessment.about()).represents(person, agency))
         .flatMap(
             person ->
                 caseFile.appointments().all().stream()

@@ -84,11 +84,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
   }
 
   private Set<String> unitPosts(ReviewStatus review) {
-    return caseFile
-        .frameworks()
-        .version(review.version())
-        .map(Framework::businessUnitPosts)
-        .orElse(Set.of());
+    return caseFile.frameworkOf(review).map(Framework::businessUnitPosts).orElse(Set.of());
   }
 
   /** A referral must be checked on the day it arrives. Other entries get only a target date. */
@@ -120,8 +116,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
 
   /** Returns whether the person is, or acts for, the task's owner today. */
   public boolean isFor(Task task, PersonId person) {
-    Authority authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(assessment.about());
     if (task.owner().isBusinessUnit()) {
       return authority.isBusinessUnit(person);
     }
@@ -159,7 +154,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
             .flatMap(step -> rolesFor(task, review, step))
             .filter(owner -> owner.code().equals(task.owner().code()))
             .findFirst();
-    Optional<Framework> version = caseFile.frameworks().version(review.version());
+    Optional<Framework> version = caseFile.frameworkOf(review);
     return role.isPresent()
         && version.isPresent()
         && role.get()

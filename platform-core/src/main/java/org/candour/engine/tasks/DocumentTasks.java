@@ -121,8 +121,7 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
             release.assignee().orElseThrow(),
             release.response().isEmpty() ? "the second checker" : "the publisher");
     return assessment
-        .review(release.key().review())
-        .flatMap(review -> review.step(release.key().step()))
+        .step(release.key().review(), release.key().step())
         .filter(
             step ->
                 step.state() != StepStatus.State.NOT_ASKED

@@ -144,6 +144,6 @@ public record JointTasks(Assessment assessment) {
   }
 
   private Optional<Step> step(Task task) {
-    return assessment.review(task.review()).flatMap(review -> review.type().step(task.step()));
+    return assessment.stepDefinition(task.review(), task.step());
   }
 }

@@ -73,11 +73,7 @@ record StepTasks(
       return Optional.empty();
     }
     ReportContent content =
-        ReportContent.of(
-            caseFile.frameworks().version(review.version()).orElseThrow(),
-            assessment,
-            review,
-            caseFile);
+        ReportContent.of(caseFile.frameworkOf(review).orElseThrow(), assessment, review, caseFile);
     boolean started = !content.status().edits().isEmpty();
     if (started && content.isComplete()) {
       return Optional.empty();
@@ -165,11 +161,9 @@ record StepTasks(
   }
 
   private OwnerVacancyCheck vacancies() {
-    Authority authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(assessment.about());
     return new OwnerVacancyCheck(
-        authority.seats(
-            caseFile.frameworks().version(review.version()).orElseThrow(), assessment.facts()),
+        authority.seats(caseFile.frameworkOf(review).orElseThrow(), assessment.facts()),
         authority.day());
   }
 
@@ -287,8 +281,7 @@ record StepTasks(
     return !owner.isBusinessUnit()
         && !(step.owner() instanceof Owner.HolderOf holder
             && caseFile
-                .frameworks()
-                .version(review.version())
+                .frameworkOf(review)
                 .filter(version -> version.businessUnitPosts().contains(holder.post()))
                 .isPresent());
   }

@@ -9,7 +9,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.validation.Authority;
 
 /**
  * A task as one reader meets it.
@@ -33,9 +32,7 @@ public record VisibleTask(Task task, boolean own) {
     // A task that follows a hidden step would reveal its outcome.
     List<Task> known =
         visible.hiddenSteps().isEmpty() ? all : new CaseTasks(caseFile, visible.assessment()).all();
-    boolean manages =
-        Authority.at(whole.about(), caseFile.frameworks(), caseFile.appointments())
-            .isBusinessUnit(reader);
+    boolean manages = caseFile.authorityAt(whole.about()).isBusinessUnit(reader);
     Stream<VisibleTask> own =
         all.stream()
             .filter(task -> tasks.isFor(task, reader))
@@ -54,8 +51,7 @@ public record VisibleTask(Task task, boolean own) {
                 !shown.task().kind().isStep()
                     || visible
                         .assessment()
-                        .review(shown.task().review())
-                        .flatMap(review -> review.step(shown.task().step()))
+                        .step(shown.task().review(), shown.task().step())
                         .isPresent())
         .toList();
   }

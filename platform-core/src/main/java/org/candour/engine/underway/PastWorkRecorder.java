@@ -23,7 +23,6 @@ import org.candour.domain.time.OnDate;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 
@@ -66,8 +65,7 @@ public final class PastWorkRecorder {
   }
 
   private UnderWayCase build() {
-    if (!Authority.at(now, caseFile.frameworks(), caseFile.appointments())
-        .isBusinessUnit(by.person())) {
+    if (!caseFile.authorityAt(now).isBusinessUnit(by.person())) {
       refusals.add(Reason.authority("Only the business unit can add a review already under way."));
     }
     refusals.addAll(validator.ofNames());

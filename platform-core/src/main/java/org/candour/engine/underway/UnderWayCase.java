@@ -71,8 +71,8 @@ public record UnderWayCase(
 
   /** Returns the first deadline of each step that is still owed, soonest first. */
   public List<StepDeadline> deadlines() {
-    return assessment.all().stream()
-        .flatMap(pathway -> pathway.steps().stream())
+    return assessment
+        .steps()
         .flatMap(
             step ->
                 step.due().stream()

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
@@ -126,6 +128,11 @@ public record Authority(Optional<Framework> framework, Appointments appointments
     return businessUnitPosts().stream()
         .flatMap(post -> appointments.holdersOf(post, day).stream())
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Returns everyone who has an appointment, each once. */
+  public Stream<PersonId> people() {
+    return appointments.on(day).map(Appointment::person).distinct();
   }
 
   /** Returns whether this role is a business unit post. */

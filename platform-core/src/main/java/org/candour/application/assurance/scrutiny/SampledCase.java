@@ -160,12 +160,7 @@ record SampledCase(
             .seats(request.data().appointments().at(request.now()), loaded.assessment().facts());
     LocalDate day = entry.metadata().happened().day();
     return ReviewStepKey.from(entry.event())
-        .flatMap(
-            key ->
-                loaded
-                    .assessment()
-                    .review(key.review())
-                    .flatMap(review -> review.type().step(key.step())))
+        .flatMap(key -> loaded.assessment().stepDefinition(key.review(), key.step()))
         .map(Step::owner)
         .filter(
             owner ->

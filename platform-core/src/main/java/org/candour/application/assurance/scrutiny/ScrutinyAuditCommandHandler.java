@@ -162,8 +162,10 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
   /** Closing such a case to the auditor would hold up the review. */
   private boolean hasOpenTask(SampledCase sampled) {
     Set<String> posts = context.request().authority().postsOf(context.person());
-    return sampled.loaded().assessment().all().stream()
-        .flatMap(review -> review.steps().stream())
+    return sampled
+        .loaded()
+        .assessment()
+        .steps()
         .anyMatch(
             step ->
                 step.state() == StepStatus.State.OPEN

@@ -265,13 +265,7 @@ final class WorksheetBuilder {
     List<Section.Line> lines = new ArrayList<>();
     ReviewRecord record = ReviewRecord.current(view, review);
     steps
-        .flatMap(
-            step ->
-                view
-                    .assessment()
-                    .review(review.review())
-                    .flatMap(shown -> shown.step(step.step().id()))
-                    .stream())
+        .flatMap(step -> view.assessment().step(review.review(), step.step().id()).stream())
         .forEach(
             step -> {
               lines.add(

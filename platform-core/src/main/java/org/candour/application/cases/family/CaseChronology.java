@@ -93,11 +93,7 @@ public record CaseChronology(
   }
 
   private static boolean asksForChronology(CaseView view, ProgressEvent.StepDone done) {
-    return view
-        .assessment()
-        .review(done.review())
-        .flatMap(review -> review.type().step(done.step()))
-        .stream()
+    return view.assessment().stepDefinition(done.review(), done.step()).stream()
         .flatMap(step -> step.questions().stream())
         .anyMatch(question -> isChronology(question.field()));
   }

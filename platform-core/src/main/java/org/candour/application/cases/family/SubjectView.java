@@ -108,8 +108,8 @@ public record SubjectView(FamilyMember member, Facts facts, String name) {
 
   /** Returns text such as " about the death of A", to follow the name of the notice in an entry. */
   public static String aboutNotice(long sequence, Assessment assessment, Family family) {
-    return assessment.all().stream()
-        .flatMap(review -> review.steps().stream())
+    return assessment
+        .steps()
         .filter(step -> step.step() instanceof Step.Obligation duty && !duty.recipients().isEmpty())
         .flatMap(StepStatus::occurrences)
         .filter(notice -> notice.sequence().equals(Optional.of(sequence)))
@@ -163,16 +163,13 @@ public record SubjectView(FamilyMember member, Facts facts, String name) {
 
   /** Returns the same for a task. */
   public static Optional<String> about(Task task, CaseView view) {
-    return view.assessment()
-        .review(task.review())
-        .flatMap(review -> review.step(task.step()))
-        .flatMap(step -> about(step, view));
+    return view.assessment().step(task.review(), task.step()).flatMap(step -> about(step, view));
   }
 
   /** Returns the steps that are outstanding because of this person. */
   public List<StepStatus> duties(CaseView view) {
-    return view.assessment().all().stream()
-        .flatMap(review -> review.steps().stream())
+    return view.assessment()
+        .steps()
         .filter(
             step -> step.state() == StepStatus.State.OPEN && step.subjects().contains(member.id()))
         .toList();

@@ -117,8 +117,8 @@ public record CaseOverviewService(QueryRunner queries) {
       RequestContext request, RequestContext.OpenedCase opened, CaseView view) {
     boolean shown =
         view.family().hasSeveralSubjects()
-            || view.assessment().all().stream()
-                .flatMap(review -> review.steps().stream())
+            || view.assessment()
+                .steps()
                 .filter(step -> step.step().items().isFor(StepItems.ForEach.FAMILY_MEMBER))
                 .anyMatch(
                     step ->

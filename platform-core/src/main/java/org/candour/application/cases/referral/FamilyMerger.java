@@ -59,7 +59,7 @@ final class FamilyMerger {
     framework =
         opened.assessment().reviews().stream()
             .reduce((earlier, later) -> later)
-            .flatMap(review -> opened.caseFile().frameworks().version(review.version()))
+            .flatMap(review -> opened.caseFile().frameworkOf(review))
             .orElse(sent.framework());
     family =
         Family.of(opened.journal().entries(), Instant.MAX)

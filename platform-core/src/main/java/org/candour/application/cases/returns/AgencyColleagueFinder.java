@@ -10,9 +10,7 @@ import org.candour.engine.validation.Authority;
 /** Finds the other people who represent an agency and have access to the case. */
 record AgencyColleagueFinder(RequestContext request, RequestContext.OpenedCase opened) {
   List<PersonId> of(String agency) {
-    Authority authority =
-        Authority.at(
-            request.now(), opened.caseFile().frameworks(), opened.caseFile().appointments());
+    Authority authority = opened.caseFile().authorityAt(request.now());
     return request.data().names().keySet().stream()
         .map(PersonId::new)
         .filter(person -> !person.equals(request.caller().user().person()))

@@ -43,7 +43,7 @@ final class ProjectionExpiry {
   private static Stream<Instant> rotations(
       CaseFile caseFile, Assessment assessment, ReviewStatus review) {
     LocalDate today = LondonTime.dayOf(assessment.about());
-    return caseFile.frameworks().version(review.version()).stream()
+    return caseFile.frameworkOf(review).stream()
         .flatMap(framework -> framework.bodies().values().stream())
         .map(Constitution::body)
         .flatMap(

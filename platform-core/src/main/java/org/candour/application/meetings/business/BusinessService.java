@@ -20,7 +20,6 @@ import org.candour.application.common.store.publication.ReleaseRepository;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.meetings.BodyJournal;
 import org.candour.domain.body.Agency;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.text.NameComparator;
@@ -103,10 +102,7 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
     for (Agency agency : request.caller().framework().agencies().values()) {
       owners.add(new ActionOwner(agency.id(), agency.name(), Optional.empty(), agency.name()));
       authority
-          .appointments()
-          .on(authority.day())
-          .map(Appointment::person)
-          .distinct()
+          .people()
           .filter(person -> authority.represents(person, agency.id()))
           .map(
               person ->

@@ -16,7 +16,6 @@ import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.validation.Authority;
 
 /** Notifies an action's owner that it has been assigned to them or reopened. */
 public record ActionNotifier(
@@ -68,9 +67,7 @@ public record ActionNotifier(
 
   private void enqueue(ActionStatus action, MailKind kind, long sequence) {
     MailEnqueuer context = MailEnqueuer.of(commandContext.request());
-    ActionOwners owners =
-        ActionOwners.of(
-            caseFile, Authority.at(after.about(), caseFile.frameworks(), caseFile.appointments()));
+    ActionOwners owners = ActionOwners.of(caseFile, caseFile.authorityAt(after.about()));
     List<PersonId> recipients =
         context.reachablePeople().stream()
             .filter(person -> !person.equals(commandContext.person()))

@@ -119,8 +119,7 @@ public record AssignmentNotifier(
       return List.of(new Assignment(task.code(), task.name()));
     }
     return assessment
-        .review(task.review())
-        .flatMap(review -> review.step(task.step()))
+        .step(task.review(), task.step())
         .map(StepStatus::subjects)
         .filter(subjects -> task.kind() == Task.Kind.DO && !subjects.isEmpty())
         .orElse(List.of(Family.SUBJECT))

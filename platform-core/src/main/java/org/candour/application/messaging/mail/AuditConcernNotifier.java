@@ -31,8 +31,7 @@ final class AuditConcernNotifier {
       if (entry.event() instanceof AuditEvent.AuditConcernRaised) {
         MailEnqueuer mail = MailEnqueuer.of(context.request());
         ReviewType type = after.matter().orElseThrow().type();
-        Authority authority =
-            Authority.at(context.now(), caseFile.frameworks(), caseFile.appointments());
+        Authority authority = caseFile.authorityAt(context.now());
         mail.enqueueUrgent(
             mail.reachablePeople().stream()
                 .filter(person -> !person.equals(context.person()))

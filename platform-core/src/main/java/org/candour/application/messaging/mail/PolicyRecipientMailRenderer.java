@@ -114,7 +114,7 @@ record PolicyRecipientMailRenderer(
 
   private MailItem decisionNotice(ReviewStatus review, StepStatus decision) {
     CaseFile caseFile = loaded.caseFile();
-    Authority authority = Authority.at(now, caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(now);
     ActionOwners owners = ActionOwners.of(caseFile, authority);
     List<LocalDate> actionsDue =
         loaded.assessment().plan().actions().stream()

@@ -72,8 +72,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
         .flatMap(
             step ->
                 assessment
-                    .review(step.review())
-                    .flatMap(review -> review.step(step.step()))
+                    .step(step.review(), step.step())
                     .flatMap(StepStatus::planned)
                     .flatMap(
                         when ->
@@ -94,12 +93,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
       MailItem item) {
     VisibleCase visible = Engine.visibleTo(loaded.caseFile(), loaded.assessment(), row.person());
     boolean mustDeclare = !visible.toDeclare().isEmpty();
-    boolean seen =
-        visible
-            .assessment()
-            .review(step.review())
-            .flatMap(review -> review.step(step.step()))
-            .isPresent();
+    boolean seen = visible.assessment().step(step.review(), step.step()).isPresent();
     if (!context.isFor(row.person(), isOwner) || !(mustDeclare || seen)) {
       return Optional.empty();
     }
@@ -135,7 +129,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
   }
 
   private Authority authority(CaseFile caseFile) {
-    return Authority.at(context.now(), caseFile.frameworks(), caseFile.appointments());
+    return caseFile.authorityAt(context.now());
   }
 
   MailItem task(MailKind kind, Task task, Assessment assessment, String reference) {

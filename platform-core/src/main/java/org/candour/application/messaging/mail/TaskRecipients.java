@@ -47,8 +47,7 @@ public final class TaskRecipients {
 
   /** Returns the members of the body that owes a step. */
   List<PersonId> of(PendingTask step) {
-    Authority authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    Authority authority = caseFile.authorityAt(assessment.about());
 
     return matching(person -> step.isFor(person, caseFile, authority, assessment));
   }

@@ -186,11 +186,7 @@ record InventoryBuilder(RequestContext request) {
             .isEmpty()) {
       return Optional.empty();
     }
-    Optional<Step> step =
-        opened
-            .assessment()
-            .review(draft.review())
-            .flatMap(review -> review.type().step(draft.step()));
+    Optional<Step> step = opened.assessment().stepDefinition(draft.review(), draft.step());
     Optional<String> noticeField =
         step.stream()
             .flatMap(found -> found.questions().stream())

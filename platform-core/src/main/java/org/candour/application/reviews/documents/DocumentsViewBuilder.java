@@ -86,8 +86,7 @@ final class DocumentsViewBuilder {
                         && paper.paper().drawnFrom().contains(document.step().id()));
     return !restricted
         && view.assessment()
-            .review(review.review())
-            .flatMap(seen -> seen.step(document.step().id()))
+            .step(review.review(), document.step().id())
             .filter(
                 step ->
                     step.state() != StepStatus.State.WAITS

@@ -31,7 +31,6 @@ import org.candour.application.messaging.mail.PublicMeetingNotifier;
 import org.candour.document.read.inspect.InspectedText;
 import org.candour.document.read.inspect.TextBlock;
 import org.candour.document.read.inspect.TextLocation;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -211,10 +210,7 @@ public record MeetingPublisher(
                         .equals(meetings(request).preview(body, meeting)))
             .isPresent(),
         authority
-            .appointments()
-            .on(authority.day())
-            .map(Appointment::person)
-            .distinct()
+            .people()
             .filter(
                 person ->
                     !person.equals(user.person())

@@ -17,7 +17,6 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.publication.ReleaseRepository;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
@@ -213,10 +212,7 @@ final class PublicationViewBuilder {
     Function<PersonId, AccessDecision> access =
         Engine.accessChecker(opened.caseFile(), opened.assessment());
     return authority
-        .appointments()
-        .on(authority.day())
-        .map(Appointment::person)
-        .distinct()
+        .people()
         .filter(person -> !person.equals(request.person()) && !person.equals(draft.author()))
         .filter(person -> !authority.isScrutineer(person))
         .filter(

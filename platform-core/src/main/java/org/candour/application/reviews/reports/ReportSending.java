@@ -81,8 +81,7 @@ public record ReportSending(ReportView report, Step step) {
   /** Whether the step counts as done. A past event that breaks a rule is saved without effect. */
   public boolean isDoneIn(CaseView view) {
     return view.assessment()
-        .review(report.review().review())
-        .flatMap(review -> review.step(step.id()))
+        .step(report.review().review(), step.id())
         .filter(StepStatus::isDone)
         .isPresent();
   }

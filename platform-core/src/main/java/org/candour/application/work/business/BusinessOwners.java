@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.body.Post;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -146,10 +145,7 @@ record BusinessOwners(Framework framework, Authority authority, Map<String, Stri
         owner.isBusinessUnit()
             ? List.copyOf(authority.businessUnitMembers())
             : authority
-                .appointments()
-                .on(authority.day())
-                .map(Appointment::person)
-                .distinct()
+                .people()
                 .filter(
                     person ->
                         owner.is(person)
