@@ -6,7 +6,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.candour.application.common.store.AppointmentRepository;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.PersonRow;
@@ -99,13 +98,10 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
 
   @Override
   public Map<PersonId, PersonId> accounts(PartnershipId partnership) {
-    return sql
-        .query(
-            "select person, account from person where partnership = ? and account is not null",
-            row -> Map.entry(new PersonId(row.getString(1)), new PersonId(row.getString(2))),
-            List.of(partnership.value()))
-        .stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    return sql.queryMap(
+        "select person, account from person where partnership = ? and account is not null",
+        row -> Map.entry(new PersonId(row.getString(1)), new PersonId(row.getString(2))),
+        List.of(partnership.value()));
   }
 
   @Override

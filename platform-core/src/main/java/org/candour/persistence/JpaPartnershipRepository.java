@@ -67,14 +67,11 @@ record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Partnersh
 
   @Override
   public Optional<Instant> agencyWideAccessUntil(PartnershipId partnership) {
-    return sql
-        .query(
-            "select everybody_until from partnership where partnership = ? and everybody_until is"
-                + " not null",
-            row -> row.getTimestamp(1).toInstant(),
-            List.of(partnership.value()))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select everybody_until from partnership where partnership = ? and everybody_until is"
+            + " not null",
+        row -> row.getTimestamp(1).toInstant(),
+        List.of(partnership.value()));
   }
 
   @Override

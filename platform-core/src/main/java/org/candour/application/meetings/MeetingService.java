@@ -177,15 +177,15 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
   public Map<LocalDate, List<String>> dateWarnings(
       TenantUser user, AgendaCommand.ListItem item, Set<LocalDate> days) {
     return queries
-        .read(
+        .find(
             user,
             request ->
                 request
                     .open(item.reference())
                     .map(
                         openedCase ->
-                            new MeetingDateAdvisor(request).of(openedCase.assessment(), item, days))
-                    .orElse(Map.of()))
+                            new MeetingDateAdvisor(request)
+                                .of(openedCase.assessment(), item, days)))
         .orElse(Map.of());
   }
 

@@ -71,8 +71,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
    */
   public Optional<TableImport> importer(TenantUser user, boolean handOver) {
     return queries
-        .read(user, request -> PeopleTarget.of(request, handOver))
-        .flatMap(target -> target)
+        .find(user, request -> PeopleTarget.of(request, handOver))
         .map(target -> new PeopleImport(runner, queries, user, target));
   }
 

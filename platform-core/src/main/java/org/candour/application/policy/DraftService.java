@@ -100,14 +100,12 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
   }
 
   private <T> Optional<T> read(TenantUser user, DraftQuery<T> wanted) {
-    return queries
-        .read(
-            user,
-            request -> {
-              DraftQueries draftQueries = DraftQueries.of(request, queries.cache());
-              return draftQueries.canSeeDrafts() ? wanted.of(draftQueries) : Optional.<T>empty();
-            })
-        .flatMap(found -> found);
+    return queries.find(
+        user,
+        request -> {
+          DraftQueries draftQueries = DraftQueries.of(request, queries.cache());
+          return draftQueries.canSeeDrafts() ? wanted.of(draftQueries) : Optional.<T>empty();
+        });
   }
 
   /**

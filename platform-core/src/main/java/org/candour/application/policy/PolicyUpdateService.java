@@ -52,13 +52,11 @@ public record PolicyUpdateService(QueryRunner queries) {
   }
 
   private Optional<OutdatedPolicy> outdated(TenantUser user) {
-    return queries
-        .read(
-            user,
-            request ->
-                Optional.of(DraftQueries.of(request, queries.cache()))
-                    .filter(DraftQueries::canSeeDrafts)
-                    .flatMap(OutdatedPolicy::of))
-        .flatMap(found -> found);
+    return queries.find(
+        user,
+        request ->
+            Optional.of(DraftQueries.of(request, queries.cache()))
+                .filter(DraftQueries::canSeeDrafts)
+                .flatMap(OutdatedPolicy::of));
   }
 }

@@ -12,7 +12,7 @@ public record SetupTaskService(QueryRunner queries) {
 
   /** Returns empty unless the caller is in the business unit. */
   public Optional<SetupTaskState> of(TenantUser user) {
-    return queries.read(user, SetupTaskService::load).flatMap(left -> left);
+    return queries.find(user, SetupTaskService::load);
   }
 
   /**

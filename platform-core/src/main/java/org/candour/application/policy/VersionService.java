@@ -172,14 +172,12 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns advice for a pending version that has no eligible approver. */
   public Optional<String> noApproverAdvice(TenantUser user, VersionView view) {
-    return queries
-        .read(
-            user,
-            request ->
-                Optional.of(new PolicyApprovers(request).eligible(view.writers()))
-                    .filter(left -> view.status() == Status.WAITS && left.isEmpty())
-                    .map(none -> PolicyApprovers.noApproverMessage(request.caller().framework())))
-        .flatMap(message -> message);
+    return queries.find(
+        user,
+        request ->
+            Optional.of(new PolicyApprovers(request).eligible(view.writers()))
+                .filter(left -> view.status() == Status.WAITS && left.isEmpty())
+                .map(none -> PolicyApprovers.noApproverMessage(request.caller().framework())));
   }
 
   /** Returns whether a draft is identical to its base version. */
@@ -212,17 +210,15 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
    */
   public Optional<PolicyImportResult> mergeImport(
       TenantUser user, PolicyVersionCommand.ProposeText proposeText) {
-    return queries
-        .read(
-            user,
-            request ->
-                Optional.of(request)
-                    .filter(requestContext -> requestContext.caller().canEditPolicy())
-                    .map(
-                        requestContext ->
-                            new PolicyFileImporter(DraftQueries.of(requestContext, queries.cache()))
-                                .merge(proposeText)))
-        .flatMap(text -> text);
+    return queries.find(
+        user,
+        request ->
+            Optional.of(request)
+                .filter(requestContext -> requestContext.caller().canEditPolicy())
+                .map(
+                    requestContext ->
+                        new PolicyFileImporter(DraftQueries.of(requestContext, queries.cache()))
+                            .merge(proposeText)));
   }
 
   /** Executes a command on a version and returns the version's new state. */

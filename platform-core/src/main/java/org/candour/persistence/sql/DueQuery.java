@@ -80,13 +80,8 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
             + Sql.placeholders(subjects)
             + ") group by subject";
     values.addAll(subjects);
-    return sql
-        .query(
-            text,
-            row -> Map.entry(row.getString(1), SqlTimestamps.read(row, 2).orElseThrow()),
-            values)
-        .stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    return sql.queryMap(
+        text, row -> Map.entry(row.getString(1), SqlTimestamps.read(row, 2).orElseThrow()), values);
   }
 
   private boolean matchesNoOwner() {

@@ -10,6 +10,9 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,19 @@ public record Sql(Connection connection) {
     } catch (SQLException e) {
       throw new SqlFailureException(e);
     }
+  }
+
+  /** Returns the first row, if there is one. */
+  public <T> Optional<T> queryFirst(
+      String sql, RowMapper<T> reader, List<? extends @Nullable Object> values) {
+    return query(sql, reader, values).stream().findFirst();
+  }
+
+  /** Returns the rows as a map. Their keys must differ. */
+  public <K, V> Map<K, V> queryMap(
+      String sql, RowMapper<Map.Entry<K, V>> reader, List<? extends @Nullable Object> values) {
+    return query(sql, reader, values).stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /**

@@ -10,17 +10,14 @@ public record SqlBoardFiguresRepository(Sql sql) implements BoardFiguresReposito
 
   @Override
   public Optional<Counted> find(PartnershipId partnership) {
-    return sql
-        .query(
-            "select revision, basis, coalesce(content, '[]') from board_figures where partnership = ?",
-            row ->
-                new Counted(
-                    row.getLong(1),
-                    row.getString(2),
-                    List.of(ProjectionJson.read(row.getBytes(3), Block[].class))),
-            List.of(partnership.value()))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select revision, basis, coalesce(content, '[]') from board_figures where partnership = ?",
+        row ->
+            new Counted(
+                row.getLong(1),
+                row.getString(2),
+                List.of(ProjectionJson.read(row.getBytes(3), Block[].class))),
+        List.of(partnership.value()));
   }
 
   @Override

@@ -60,13 +60,10 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
 
   @Override
   public ChangedCases newest(PartnershipId partnership) {
-    return sql
-        .query(
+    return sql.queryFirst(
             "select last_given, began from change_counter where partnership = ?",
             row -> new ChangedCases(List.of(), row.getLong(1), false, row.getString(2)),
             List.of(partnership.value()))
-        .stream()
-        .findFirst()
         .orElse(new ChangedCases(List.of(), 0, false, ""));
   }
 

@@ -47,26 +47,20 @@ public record SqlCaseMigrationRepository(Sql sql) implements CaseMigrationReposi
 
   @Override
   public Optional<MigrationRow> newest(PartnershipId partnership, int framework) {
-    return sql
-        .query(
-            "select * from move where partnership = ? and framework = ? order by id desc limit 1",
-            SqlCaseMigrationRepository::move,
-            List.of(partnership.value(), framework))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select * from move where partnership = ? and framework = ? order by id desc limit 1",
+        SqlCaseMigrationRepository::move,
+        List.of(partnership.value(), framework));
   }
 
   @Override
   public Optional<MigrationRow> oldestPending(PartnershipId partnership) {
-    return sql
-        .query(
-            "select m.* from move_case c join move m on m.partnership = c.partnership"
-                + " and m.id = c.move_id where c.partnership = ? and c.state = ?"
-                + " order by c.move_id limit 1",
-            SqlCaseMigrationRepository::move,
-            List.of(partnership.value(), code(State.WAITING)))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select m.* from move_case c join move m on m.partnership = c.partnership"
+            + " and m.id = c.move_id where c.partnership = ? and c.state = ?"
+            + " order by c.move_id limit 1",
+        SqlCaseMigrationRepository::move,
+        List.of(partnership.value(), code(State.WAITING)));
   }
 
   private static MigrationRow move(ResultSet row) throws SQLException {

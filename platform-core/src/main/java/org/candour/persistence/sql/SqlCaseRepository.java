@@ -86,13 +86,10 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
 
   @Override
   public Optional<Instant> firstRecorded(PartnershipId partnership) {
-    return sql
-        .query(
-            "select id from review_case where partnership = ? and not matter order by id limit 1",
-            row -> Ids.createdAt(row.getString("id")),
-            List.of(partnership.value()))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select id from review_case where partnership = ? and not matter order by id limit 1",
+        row -> Ids.createdAt(row.getString("id")),
+        List.of(partnership.value()));
   }
 
   @Override
@@ -236,13 +233,10 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
 
   private Optional<CaseRow> findByColumn(PartnershipId partnership, String column, String key) {
     return AsciiKeys.allValid(key)
-        ? sql
-            .query(
-                "select * from review_case where partnership = ? and " + column + " = ?",
-                SqlCaseRepository::row,
-                List.of(partnership.value(), key))
-            .stream()
-            .findFirst()
+        ? sql.queryFirst(
+            "select * from review_case where partnership = ? and " + column + " = ?",
+            SqlCaseRepository::row,
+            List.of(partnership.value(), key))
         : Optional.empty();
   }
 

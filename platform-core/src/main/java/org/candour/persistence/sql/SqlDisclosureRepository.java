@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.domain.tenancy.PartnershipId;
@@ -80,14 +79,11 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
 
   @Override
   public Map<String, ByteString> referralTags(PartnershipId partnership) {
-    return sql
-        .query(
-            "select reference, unhex(sha2(content, 256)) from public_referral"
-                + " where partnership = ? and content is not null",
-            row -> Map.entry(row.getString(1), ByteString.of(row.getBytes(2))),
-            List.of(partnership.value()))
-        .stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    return sql.queryMap(
+        "select reference, unhex(sha2(content, 256)) from public_referral"
+            + " where partnership = ? and content is not null",
+        row -> Map.entry(row.getString(1), ByteString.of(row.getBytes(2))),
+        List.of(partnership.value()));
   }
 
   @Override

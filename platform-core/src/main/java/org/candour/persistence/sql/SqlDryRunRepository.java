@@ -43,13 +43,10 @@ public record SqlDryRunRepository(Sql sql) implements DryRunRepository {
 
   @Override
   public Optional<TrialRow> find(PartnershipId partnership, String tried) {
-    return sql
-        .query(
-            "select * from trial where partnership = ? and tried = ?",
-            SqlDryRunRepository::row,
-            List.of(partnership.value(), tried))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select * from trial where partnership = ? and tried = ?",
+        SqlDryRunRepository::row,
+        List.of(partnership.value(), tried));
   }
 
   @Override

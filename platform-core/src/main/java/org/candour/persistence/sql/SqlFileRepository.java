@@ -47,13 +47,10 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
 
   @Override
   public Optional<ByteString> chunk(PartnershipId partnership, String id, int number) {
-    return sql
-        .query(
-            "select content from file_piece where partnership = ? and file = ? and number = ?",
-            row -> ByteString.of(row.getBytes(1)),
-            List.of(partnership.value(), id, number))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select content from file_piece where partnership = ? and file = ? and number = ?",
+        row -> ByteString.of(row.getBytes(1)),
+        List.of(partnership.value(), id, number));
   }
 
   @Override
@@ -94,10 +91,8 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
   @Override
   public Optional<FileRow> find(PartnershipId partnership, String id) {
     return AsciiKeys.allValid(id)
-        ? sql
-            .query(ROWS + " and f.id = ?", SqlFileRepository::row, List.of(partnership.value(), id))
-            .stream()
-            .findFirst()
+        ? sql.queryFirst(
+            ROWS + " and f.id = ?", SqlFileRepository::row, List.of(partnership.value(), id))
         : Optional.empty();
   }
 

@@ -57,13 +57,10 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
 
   @Override
   public Optional<EncryptedText> find(PartnershipId partnership, Form form, String file) {
-    return sql
-        .query(
-            SELECT + "f.sealed_key, " + column(form) + ATTACHED + " and t.file = ?",
-            SqlFileTextRepository::text,
-            List.of(partnership.value(), file))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        SELECT + "f.sealed_key, " + column(form) + ATTACHED + " and t.file = ?",
+        SqlFileTextRepository::text,
+        List.of(partnership.value(), file));
   }
 
   private static String column(Form form) {

@@ -2,7 +2,6 @@ package org.candour.persistence.sql;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.candour.application.common.store.imports.ImportChoiceRepository;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -10,13 +9,10 @@ import org.candour.domain.tenancy.PartnershipId;
 public record SqlImportChoiceRepository(Sql sql) implements ImportChoiceRepository {
   @Override
   public Map<String, String> of(PartnershipId partnership, String scope) {
-    return sql
-        .query(
-            "select fingerprint, choice from import_choice where partnership = ? and scope = ?",
-            row -> Map.entry(row.getString(1), row.getString(2)),
-            List.of(partnership.value(), scope))
-        .stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    return sql.queryMap(
+        "select fingerprint, choice from import_choice where partnership = ? and scope = ?",
+        row -> Map.entry(row.getString(1), row.getString(2)),
+        List.of(partnership.value(), scope));
   }
 
   @Override

@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
 import org.candour.application.common.store.JournalRepository;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredValue;
@@ -169,16 +168,13 @@ public final class SqlJournalRepository implements JournalRepository {
     if (subjects.isEmpty()) {
       return Map.of();
     }
-    return sql
-        .query(
-            "select subject, sum(length(content)) from personal_value where partnership = ?"
-                + " and subject in ("
-                + Sql.placeholders(subjects)
-                + ") group by subject",
-            row -> Map.entry(row.getString(1), row.getLong(2)),
-            keys(partnership, subjects))
-        .stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    return sql.queryMap(
+        "select subject, sum(length(content)) from personal_value where partnership = ?"
+            + " and subject in ("
+            + Sql.placeholders(subjects)
+            + ") group by subject",
+        row -> Map.entry(row.getString(1), row.getLong(2)),
+        keys(partnership, subjects));
   }
 
   private static List<Object> keys(PartnershipId partnership, Collection<String> subjects) {

@@ -40,13 +40,10 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
     if (!AsciiKeys.allValid(body, meeting)) {
       return Optional.empty();
     }
-    return sql
-        .query(
-            "select * from meeting where partnership = ? and body = ? and meeting = ?",
-            SqlMeetingRepository::meeting,
-            List.of(partnership.value(), body, meeting))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select * from meeting where partnership = ? and body = ? and meeting = ?",
+        SqlMeetingRepository::meeting,
+        List.of(partnership.value(), body, meeting));
   }
 
   @Override

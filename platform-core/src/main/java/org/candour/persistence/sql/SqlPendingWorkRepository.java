@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.PendingWorkRepository;
@@ -152,13 +151,10 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
 
   @Override
   public Map<PartnershipId, Long> calendarRevisions() {
-    return sql
-        .query(
-            "select p.partnership, (select count(*) from calendar c where c.partnership = p.partnership)"
-                + " + (select count(*) from framework f where f.partnership = p.partnership) from partnership p",
-            row -> Map.entry(new PartnershipId(row.getString(1)), row.getLong(2)),
-            List.of())
-        .stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    return sql.queryMap(
+        "select p.partnership, (select count(*) from calendar c where c.partnership = p.partnership)"
+            + " + (select count(*) from framework f where f.partnership = p.partnership) from partnership p",
+        row -> Map.entry(new PartnershipId(row.getString(1)), row.getLong(2)),
+        List.of());
   }
 }

@@ -140,13 +140,10 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
     List<ReferralFile> files =
         sql.query(
             "select *" + FILES + " order by name, file", SqlPublicReferralRepository::file, key);
-    return sql
-        .query(
-            "select content, reason from public_referral" + ONE + " and content is not null",
-            row -> new Content(ByteString.of(row.getBytes(1)), files, row.getString(2)),
-            key)
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select content, reason from public_referral" + ONE + " and content is not null",
+        row -> new Content(ByteString.of(row.getBytes(1)), files, row.getString(2)),
+        key);
   }
 
   private static ReferralFile file(ResultSet row) throws SQLException {
@@ -163,13 +160,10 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
 
   @Override
   public Optional<String> email(PartnershipId partnership, String reference) {
-    return sql
-        .query(
-            "select email from public_referral" + ONE + " and email is not null",
-            row -> row.getString(1),
-            List.of(partnership.value(), reference))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select email from public_referral" + ONE + " and email is not null",
+        row -> row.getString(1),
+        List.of(partnership.value(), reference));
   }
 
   @Override

@@ -33,14 +33,11 @@ public record SqlRateLimitRepository(Sql sql) implements RateLimitRepository {
    */
   private Optional<Duration> waitOrCreate(ByteString bucket, long spare, long micros) {
     Optional<Duration> full =
-        sql
-            .query(
-                "select timestampdiff(microsecond, utc_timestamp(6), full_at) from pace"
-                    + " where bucket = ?",
-                row -> Duration.ofNanos(1_000 * row.getLong(1)),
-                List.of(bucket.array()))
-            .stream()
-            .findFirst();
+        sql.queryFirst(
+            "select timestampdiff(microsecond, utc_timestamp(6), full_at) from pace"
+                + " where bucket = ?",
+            row -> Duration.ofNanos(1_000 * row.getLong(1)),
+            List.of(bucket.array()));
     if (full.isEmpty()) {
       sql.update(
           "insert into pace (bucket, full_at)"

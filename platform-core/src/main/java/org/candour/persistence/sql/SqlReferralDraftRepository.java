@@ -46,13 +46,10 @@ public record SqlReferralDraftRepository(Sql sql) implements ReferralDraftReposi
   @Override
   public Optional<ReferralDraftRow> lock(PartnershipId partnership, String id) {
     return AsciiKeys.allValid(id)
-        ? sql
-            .query(
-                "select *" + DRAFTS + " and id = ? for update",
-                SqlReferralDraftRepository::row,
-                List.of(partnership.value(), id))
-            .stream()
-            .findFirst()
+        ? sql.queryFirst(
+            "select *" + DRAFTS + " and id = ? for update",
+            SqlReferralDraftRepository::row,
+            List.of(partnership.value(), id))
         : Optional.empty();
   }
 

@@ -69,13 +69,10 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
   @Override
   public Optional<ReleaseRow> find(PartnershipId partnership, String id) {
     List<ReleaseRow.PublicFile> files = files(partnership, id);
-    return sql
-        .query(
-            "select summary, " + COLUMNS + " from public_release where partnership = ? and id = ?",
-            row -> release(row, files),
-            List.of(partnership.value(), id))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select summary, " + COLUMNS + " from public_release where partnership = ? and id = ?",
+        row -> release(row, files),
+        List.of(partnership.value(), id));
   }
 
   private List<ReleaseRow.PublicFile> files(PartnershipId partnership, String id) {
@@ -123,16 +120,13 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
 
   @Override
   public Optional<PageSetting> page(PartnershipId partnership) {
-    return sql
-        .query(
-            "select turned_on_by, turned_on_at from public_page where partnership = ?",
-            row ->
-                new PageSetting(
-                    new PersonId(row.getString("turned_on_by")),
-                    SqlTimestamps.read(row, "turned_on_at").orElseThrow()),
-            List.of(partnership.value()))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select turned_on_by, turned_on_at from public_page where partnership = ?",
+        row ->
+            new PageSetting(
+                new PersonId(row.getString("turned_on_by")),
+                SqlTimestamps.read(row, "turned_on_at").orElseThrow()),
+        List.of(partnership.value()));
   }
 
   @Override

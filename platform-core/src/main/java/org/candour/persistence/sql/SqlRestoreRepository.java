@@ -30,14 +30,11 @@ public record SqlRestoreRepository(Sql sql) implements RestoreRepository {
 
   @Override
   public Optional<Restore> pending() {
-    return sql
-        .query(
-            "select id, backup_at from restored where settled_at is null"
-                + " order by restored_at desc limit 1",
-            row -> new Restore(row.getString(1), SqlTimestamps.read(row, 2).orElseThrow()),
-            List.of())
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select id, backup_at from restored where settled_at is null"
+            + " order by restored_at desc limit 1",
+        row -> new Restore(row.getString(1), SqlTimestamps.read(row, 2).orElseThrow()),
+        List.of());
   }
 
   @Override

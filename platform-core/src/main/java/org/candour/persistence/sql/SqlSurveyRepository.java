@@ -41,20 +41,17 @@ public record SqlSurveyRepository(Sql sql) implements SurveyRepository {
 
   @Override
   public Optional<SurveyLink> link(PartnershipId partnership, ByteString hash) {
-    return sql
-        .query(
-            "select * from survey_link where partnership = ? and hash = ?",
-            row ->
-                new SurveyLink(
-                    new Survey(
-                        row.getString("subject"),
-                        row.getString("review"),
-                        SurveyAudience.valueOf(row.getString("audience"))),
-                    row.getLong("recipient"),
-                    SqlTimestamps.read(row, "expires_at").orElseThrow()),
-            List.of(partnership.value(), hash.array()))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select * from survey_link where partnership = ? and hash = ?",
+        row ->
+            new SurveyLink(
+                new Survey(
+                    row.getString("subject"),
+                    row.getString("review"),
+                    SurveyAudience.valueOf(row.getString("audience"))),
+                row.getLong("recipient"),
+                SqlTimestamps.read(row, "expires_at").orElseThrow()),
+        List.of(partnership.value(), hash.array()));
   }
 
   @Override

@@ -49,14 +49,11 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
 
   @Override
   public Optional<SignedTreeHead> newest(PartnershipId partnership) {
-    return sql
-        .query(
-            "select text, signature from signed_head where partnership = ?"
-                + " order by counter desc limit 1",
-            SqlTreeHeadRepository::head,
-            List.of(partnership.value()))
-        .stream()
-        .findFirst();
+    return sql.queryFirst(
+        "select text, signature from signed_head where partnership = ?"
+            + " order by counter desc limit 1",
+        SqlTreeHeadRepository::head,
+        List.of(partnership.value()));
   }
 
   @Override

@@ -48,14 +48,13 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
    */
   public List<AccessView.AgencyRepresentatives> contacts(TenantUser user, String reference) {
     return queries
-        .read(
+        .find(
             user,
             request ->
                 request
                     .open(reference)
                     .filter(opened -> request.caller().canManageCases())
-                    .map(opened -> new AgencyRepresentativeViewBuilder(request, opened).all())
-                    .orElse(List.of()))
+                    .map(opened -> new AgencyRepresentativeViewBuilder(request, opened).all()))
         .orElse(List.of());
   }
 

@@ -47,14 +47,13 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
    */
   public Map<String, Respondents> respondents(TenantUser user, String reference) {
     return queries
-        .read(
+        .find(
             user,
             request ->
                 request
                     .open(reference)
                     .filter(opened -> request.caller().canManageCases())
-                    .map(opened -> respondents(request, opened))
-                    .orElse(Map.of()))
+                    .map(opened -> respondents(request, opened)))
         .orElse(Map.of());
   }
 

@@ -61,16 +61,14 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns the agency that the caller represents in a step, or empty if there is none. */
   public Optional<String> agency(TenantUser user, String reference, String review, String step) {
-    return queries
-        .read(
-            user,
-            request ->
-                request
-                    .open(reference)
-                    .flatMap(
-                        opened ->
-                            new ReturnViewBuilder(request, opened).agency(reference, review, step)))
-        .flatMap(agency -> agency);
+    return queries.find(
+        user,
+        request ->
+            request
+                .open(reference)
+                .flatMap(
+                    opened ->
+                        new ReturnViewBuilder(request, opened).agency(reference, review, step)));
   }
 
   /**
@@ -79,14 +77,13 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
    */
   public Map<String, Instant> lastEmailed(TenantUser user, String reference) {
     return queries
-        .read(
+        .find(
             user,
             request ->
                 request
                     .open(reference)
                     .filter(opened -> request.caller().canManageCases())
-                    .map(opened -> lastEmailed(request, opened.row().id()))
-                    .orElse(Map.of()))
+                    .map(opened -> lastEmailed(request, opened.row().id())))
         .orElse(Map.of());
   }
 

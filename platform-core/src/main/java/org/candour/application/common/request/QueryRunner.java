@@ -83,6 +83,11 @@ public record QueryRunner(Store store, ReferenceDataCache cache, InstantSource c
     return find(user, ReadKind.CASE, query.andThen(Optional::of));
   }
 
+  /** Like {@link #read}, for a query that may find nothing. */
+  public <T> Optional<T> find(TenantUser user, Function<RequestContext, Optional<T>> query) {
+    return find(user, ReadKind.CASE, query);
+  }
+
   /**
    * Runs a query whose result is optional. A user with no role in the partnership is logged as
    * refused.

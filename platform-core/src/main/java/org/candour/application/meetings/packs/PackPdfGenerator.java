@@ -177,9 +177,7 @@ public class PackPdfGenerator {
       PartnershipId partnership, PackRow pack, PackCopyRow asked, String worker)
       throws IOException {
     Optional<Found> found =
-        queries
-            .read(new TenantUser(partnership, asked.person()), request -> found(request, pack))
-            .flatMap(foundFound -> foundFound);
+        queries.find(new TenantUser(partnership, asked.person()), request -> found(request, pack));
     if (found.isEmpty()) {
       return asked.failed(PackFailure.NO_ACCESS);
     }

@@ -66,14 +66,12 @@ public class WebhookService {
 
   /** Returns the webhooks, or empty unless the caller is in the business unit. */
   public Optional<WebhooksView> view(TenantUser user) {
-    return queries
-        .read(
-            user,
-            request ->
-                request.caller().inBusinessUnit()
-                    ? Optional.of(new WebhookViewBuilder(request).view())
-                    : Optional.<WebhooksView>empty())
-        .flatMap(view -> view);
+    return queries.find(
+        user,
+        request ->
+            request.caller().inBusinessUnit()
+                ? Optional.of(new WebhookViewBuilder(request).view())
+                : Optional.<WebhooksView>empty());
   }
 
   /**

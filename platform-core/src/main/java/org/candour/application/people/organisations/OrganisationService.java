@@ -32,7 +32,7 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns the directory. Empty unless the user is in the business unit or is the scrutineer. */
   public Optional<DirectoryView> view(TenantUser user) {
-    return queries.read(user, OrganisationService::view).flatMap(view -> view);
+    return queries.find(user, OrganisationService::view);
   }
 
   /**

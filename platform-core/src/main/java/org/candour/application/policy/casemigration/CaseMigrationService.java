@@ -133,7 +133,7 @@ public record CaseMigrationService(
    * scrutineer.
    */
   public Optional<CaseMigrationView> view(TenantUser user, int version) {
-    return queries.read(user, request -> newest(request, version)).flatMap(view -> view);
+    return queries.find(user, request -> newest(request, version));
   }
 
   private static Optional<CaseMigrationView> newest(RequestContext request, int version) {

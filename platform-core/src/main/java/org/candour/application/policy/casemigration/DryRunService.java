@@ -77,14 +77,12 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
    */
   public Optional<DryRunView> begin(TenantUser user, String tried, ByteString text) {
     Optional<DryRunView> begun =
-        queries
-            .read(
-                user,
-                request ->
-                    Optional.of(request)
-                        .filter(requestContext -> canRun(requestContext, tried))
-                        .map(requestContext -> start(requestContext, tried, text)))
-            .flatMap(view -> view);
+        queries.find(
+            user,
+            request ->
+                Optional.of(request)
+                    .filter(requestContext -> canRun(requestContext, tried))
+                    .map(requestContext -> start(requestContext, tried, text)));
     begun.ifPresent(unused -> trigger.trigger(user.partnership()));
     return begun;
   }
@@ -124,7 +122,7 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
 
   /** Returns the status and findings of a dry run, as the user may see them. */
   public Optional<DryRunView> view(TenantUser user, String tried) {
-    return queries.read(user, request -> view(request, tried)).flatMap(found -> found);
+    return queries.find(user, request -> view(request, tried));
   }
 
   private static Optional<DryRunView> view(RequestContext request, String tried) {
@@ -145,14 +143,12 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
    * user could not see the dry run of that name.
    */
   public Optional<LiveCaseEffects> preview(TenantUser user, String tried, ByteString text) {
-    return queries
-        .read(
-            user,
-            request ->
-                Optional.of(request)
-                    .filter(context -> canRun(context, tried) || context.caller().scrutineer())
-                    .map(context -> preview(context, text)))
-        .flatMap(found -> found);
+    return queries.find(
+        user,
+        request ->
+            Optional.of(request)
+                .filter(context -> canRun(context, tried) || context.caller().scrutineer())
+                .map(context -> preview(context, text)));
   }
 
   /** Previews a version that is not yet in force; empty for any other. */

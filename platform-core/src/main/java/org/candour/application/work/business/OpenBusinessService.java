@@ -81,18 +81,16 @@ public record OpenBusinessService(QueryRunner queries) {
 
   /** Returns a group's records; empty if there is no such group. */
   public Optional<GroupRecords> records(TenantUser user, String group) {
-    return queries
-        .read(
-            user,
-            request -> {
-              BusinessOwners owners = BusinessOwners.of(request);
-              return new OpenWorkQuery(request, owners)
-                  .groups().stream()
-                      .filter(work -> work.group().id().equals(group))
-                      .findFirst()
-                      .map(work -> records(request, owners, work));
-            })
-        .flatMap(found -> found);
+    return queries.find(
+        user,
+        request -> {
+          BusinessOwners owners = BusinessOwners.of(request);
+          return new OpenWorkQuery(request, owners)
+              .groups().stream()
+                  .filter(work -> work.group().id().equals(group))
+                  .findFirst()
+                  .map(work -> records(request, owners, work));
+        });
   }
 
   private static GroupRecords records(

@@ -83,7 +83,7 @@ public record HomeService(QueryRunner queries) {
    * Returns the reference of a case if the user is an agency contact whose only tasks are in it.
    */
   public Optional<String> soleRequest(TenantUser user) {
-    return queries.read(user, HomeService::soleRequest).flatMap(reference -> reference);
+    return queries.find(user, HomeService::soleRequest);
   }
 
   private static Optional<String> soleRequest(RequestContext request) {
@@ -139,15 +139,12 @@ public record HomeService(QueryRunner queries) {
 
   /** Returns whom the user can ask about a case that they have access to. */
   public Optional<BusinessUnitContact> contact(TenantUser user, String reference) {
-    return queries
-        .read(
-            user,
-            request ->
-                request
-                    .open(reference)
-                    .flatMap(
-                        opened ->
-                            BusinessUnitContact.find(request, Optional.of(opened.caseFile()))))
-        .flatMap(contact -> contact);
+    return queries.find(
+        user,
+        request ->
+            request
+                .open(reference)
+                .flatMap(
+                    opened -> BusinessUnitContact.find(request, Optional.of(opened.caseFile()))));
   }
 }

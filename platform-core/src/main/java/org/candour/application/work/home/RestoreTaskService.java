@@ -27,9 +27,8 @@ public record RestoreTaskService(CommandRunner runner, QueryRunner queries) {
 
   /** Empty outside the business unit, and once the task is completed. */
   public Optional<RestoreTask> view(TenantUser user, String restore) {
-    return queries
-        .read(user, request -> find(request, restore).map(period -> task(request, period)))
-        .flatMap(task -> task);
+    return queries.find(
+        user, request -> find(request, restore).map(period -> task(request, period)));
   }
 
   public Outcome<String> complete(
