@@ -23,6 +23,11 @@ public sealed interface Value {
     return this;
   }
 
+  /** Returns its free text; empty if it is erased or of another kind. */
+  default Optional<String> asText() {
+    return open() instanceof Text typed ? Optional.of(typed.text()) : Optional.empty();
+  }
+
   /** Returns the display text. An erased value is shown as erased. */
   String displayText();
 

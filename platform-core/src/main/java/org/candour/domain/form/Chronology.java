@@ -105,7 +105,7 @@ public final class Chronology {
           case SEEN, KEY_EVENT -> FieldKind.YES_NO;
           default -> FieldKind.NARRATIVE;
         };
-    Field field = new Field(id, name, Optional.empty(), kind, List.of(), true);
+    Field field = Field.ofPersonal(id, name, kind);
     return new GroupSubfield(field, id.equals(DAY) || id.equals(EVENT));
   }
 

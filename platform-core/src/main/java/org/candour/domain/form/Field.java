@@ -98,6 +98,11 @@ public record Field(
         Optional.empty());
   }
 
+  /** Creates a field for a personal answer, with no hint or options. */
+  public static Field ofPersonal(String id, String label, FieldKind kind) {
+    return new Field(id, label, Optional.empty(), kind, List.of(), true);
+  }
+
   /** Returns a copy that allows future dates. */
   public Field allowingFuture() {
     return new Field(

@@ -64,8 +64,7 @@ public sealed interface JournalEvent
 
   /** Returns a text answer, or an empty string if it is missing or erased. */
   default String textOf(String key) {
-    Value value = answers().get(key);
-    return value != null && value.open() instanceof Value.Text text ? text.text() : "";
+    return Optional.ofNullable(answers().get(key)).flatMap(Value::asText).orElse("");
   }
 
   /** Returns an answer for display: empty if it is missing, and "Erased" once it is erased. */

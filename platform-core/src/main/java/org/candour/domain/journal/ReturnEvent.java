@@ -107,9 +107,6 @@ public sealed interface ReturnEvent extends StepEvent {
 
   /** Returns the text of one of its answers; empty if there is none or it was erased. */
   default Optional<String> text(String key) {
-    return Optional.ofNullable(answers().get(key))
-        .map(Value::open)
-        .filter(Value.Text.class::isInstance)
-        .map(Value::displayText);
+    return Optional.ofNullable(answers().get(key)).flatMap(Value::asText);
   }
 }

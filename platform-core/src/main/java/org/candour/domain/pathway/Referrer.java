@@ -33,7 +33,7 @@ public final class Referrer {
   private Referrer() {}
 
   private static Field field(String id, String label) {
-    return new Field(id, label, Optional.empty(), FieldKind.TEXT, List.of(), true);
+    return Field.ofPersonal(id, label, FieldKind.TEXT);
   }
 
   public static Optional<Field> field(String id) {

@@ -66,7 +66,7 @@ public final class AuditFields {
   private AuditFields() {}
 
   private static Field field(String id, String label, FieldKind kind) {
-    return new Field(id, label, Optional.empty(), kind, List.of(), true);
+    return Field.ofPersonal(id, label, kind);
   }
 
   /** Returns a built-in group of optional parts. */

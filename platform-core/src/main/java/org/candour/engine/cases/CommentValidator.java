@@ -2,7 +2,6 @@ package org.candour.engine.cases;
 
 import java.time.LocalDate;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -123,13 +122,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
           NarrativeCheck.required(
               comment.answers(), CommentEvent.DraftCommented.TEXT, "Enter your comment."));
       Field where =
-          new Field(
-              CommentEvent.DraftCommented.WHERE,
-              "Page or paragraph",
-              Optional.empty(),
-              FieldKind.TEXT,
-              List.of(),
-              true);
+          Field.ofPersonal(CommentEvent.DraftCommented.WHERE, "Page or paragraph", FieldKind.TEXT);
       result.addViolation(
           Optional.ofNullable(comment.answers().get(where.id())).flatMap(where::validate));
     } else if (!comment.answers().isEmpty()) {

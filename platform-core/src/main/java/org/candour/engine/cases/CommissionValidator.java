@@ -354,7 +354,7 @@ record CommissionValidator(
   }
 
   private void requireLine(Map<String, Value> answers, String key, String label, String ifMissing) {
-    Field field = new Field(key, label, Optional.empty(), FieldKind.TEXT, List.of(), true);
+    Field field = Field.ofPersonal(key, label, FieldKind.TEXT);
     result.addViolation(
         answers.get(key) instanceof Value.Text text && !text.text().isBlank()
             ? field.validate(text)

@@ -1,7 +1,6 @@
 package org.candour.engine.cases;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,13 +18,7 @@ import org.candour.engine.validation.ValidationResult;
 /** Validates the reasons for dissent at a meeting, and a proposal that was not agreed. */
 final class DissentValidator {
   private static final Field REASONS =
-      new Field(
-          DecisionEvent.DISSENT,
-          "Reasons for dissent",
-          Optional.empty(),
-          FieldKind.NARRATIVE,
-          List.of(),
-          true);
+      Field.ofPersonal(DecisionEvent.DISSENT, "Reasons for dissent", FieldKind.NARRATIVE);
 
   private DissentValidator() {}
 

@@ -186,8 +186,7 @@ record PublicationValidator(
       result.addViolation(Reason.input(key, "Enter an answer to “" + label + "”."));
     }
     result.addViolation(
-        new Field(key, label, Optional.empty(), FieldKind.TEXT, List.of(), true)
-            .validate(new Value.Text(text)));
+        Field.ofPersonal(key, label, FieldKind.TEXT).validate(new Value.Text(text)));
   }
 
   private void requireText(JournalEvent event, String key, String ifMissing) {

@@ -58,13 +58,8 @@ public final class Gaps {
       "Recorded without the latest decision in the report.";
 
   private static final Field HOW =
-      new Field(
-          ActionPlanEvent.Recommended.HOW,
-          "How should practice change?",
-          Optional.empty(),
-          FieldKind.NARRATIVE,
-          List.of(),
-          true);
+      Field.ofPersonal(
+          ActionPlanEvent.Recommended.HOW, "How should practice change?", FieldKind.NARRATIVE);
 
   private Gaps() {}
 

@@ -41,7 +41,7 @@ record DutyValidator(
   private static final int FEWEST_WORDS = 3;
   private static final Pattern WORD = Pattern.compile("\\p{L}{2,}|\\d+");
   private static final Field NOTE =
-      new Field(DutyDone.NOTE, "Evidence", Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
+      Field.ofPersonal(DutyDone.NOTE, "Evidence", FieldKind.NARRATIVE);
 
   /** Returns whether the event is allowed in a journal that belongs to no body. */
   static boolean isAboutDuties(JournalEvent event) {

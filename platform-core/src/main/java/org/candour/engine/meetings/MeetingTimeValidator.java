@@ -2,8 +2,6 @@ package org.candour.engine.meetings;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
-import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -21,13 +19,7 @@ import org.candour.engine.validation.ValidationResult;
  */
 record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResult result) {
   private static final Field REASON =
-      new Field(
-          "reason",
-          "Reason for cancelling",
-          Optional.empty(),
-          FieldKind.NARRATIVE,
-          List.of(),
-          true);
+      Field.ofPersonal("reason", "Reason for cancelling", FieldKind.NARRATIVE);
 
   /** Requires a framework that defines the body to be in force on the meeting's date. */
   void requireFrameworkInForce(EventTime startsAt) {

@@ -1,6 +1,5 @@
 package org.candour.engine.meetings;
 
-import java.util.List;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -76,6 +75,6 @@ record MinutesValidator(
   }
 
   private static Field narrative(String id, String label) {
-    return new Field(id, label, Optional.empty(), FieldKind.NARRATIVE, List.of(), true);
+    return Field.ofPersonal(id, label, FieldKind.NARRATIVE);
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.engine.meetings;
 
-import java.util.List;
 import java.util.Optional;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -24,7 +23,7 @@ final class TextAnswers {
   }
 
   static void check(ValidationResult result, JournalEvent event, String key, FieldKind kind) {
-    Field field = new Field(key, Sentence.capitalise(key), Optional.empty(), kind, List.of(), true);
+    Field field = Field.ofPersonal(key, Sentence.capitalise(key), kind);
     result.addViolation(Optional.ofNullable(event.answers().get(key)).flatMap(field::validate));
   }
 }

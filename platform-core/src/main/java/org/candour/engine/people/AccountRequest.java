@@ -107,9 +107,6 @@ public record AccountRequest(
   }
 
   private Optional<String> text(String field) {
-    return Optional.ofNullable(entry.answers().get(field))
-        .map(Value::open)
-        .filter(Value.Text.class::isInstance)
-        .map(value -> ((Value.Text) value).text());
+    return Optional.ofNullable(entry.answers().get(field)).flatMap(Value::asText);
   }
 }

@@ -35,10 +35,7 @@ public record ContactDetails(Optional<String> telephone, Optional<CoverPeriod> c
   }
 
   private static Optional<String> text(Map<String, Value> answers, String id) {
-    return Optional.ofNullable(answers.get(id))
-        .map(Value::open)
-        .filter(Value.Text.class::isInstance)
-        .map(text -> ((Value.Text) text).text());
+    return Optional.ofNullable(answers.get(id)).flatMap(Value::asText);
   }
 
   private static Optional<LocalDate> day(Map<String, Value> answers, String id) {

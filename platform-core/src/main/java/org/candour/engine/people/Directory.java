@@ -70,10 +70,7 @@ public record Directory(List<Organisation> all, List<JournalEntry> entries) {
   }
 
   private static Optional<String> text(JournalEvent event, String answer) {
-    return Optional.ofNullable(event.answers().get(answer))
-        .map(Value::open)
-        .filter(Value.Text.class::isInstance)
-        .map(value -> ((Value.Text) value).text());
+    return Optional.ofNullable(event.answers().get(answer)).flatMap(Value::asText);
   }
 
   public Optional<Organisation> find(String id) {

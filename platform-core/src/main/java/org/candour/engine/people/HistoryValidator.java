@@ -1,7 +1,5 @@
 package org.candour.engine.people;
 
-import java.util.List;
-import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -12,13 +10,7 @@ import org.candour.engine.validation.ValidationResult;
 /** Validates the events about imported history. */
 record HistoryValidator(PeopleContext context, ValidationResult result) {
   private static final Field REASON =
-      new Field(
-          HistoryEvent.HistoryRemoved.REASON,
-          "Reason",
-          Optional.empty(),
-          FieldKind.NARRATIVE,
-          List.of(),
-          true);
+      Field.ofPersonal(HistoryEvent.HistoryRemoved.REASON, "Reason", FieldKind.NARRATIVE);
 
   void validate(HistoryEvent event) {
     if (!context.isBusinessUnit()) {

@@ -2,7 +2,6 @@ package org.candour.engine.people;
 
 import java.time.LocalDate;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.body.appointment.Appointment;
@@ -42,8 +41,7 @@ import org.candour.engine.validation.ValidationResult;
 
 /** Validates the events of a partnership's own journal. */
 record PeopleEventValidator(PeopleContext context, ValidationResult result) {
-  private static final Field NAME =
-      new Field(PersonNamed.NAME, "Name", Optional.empty(), FieldKind.TEXT, List.of(), true);
+  private static final Field NAME = Field.ofPersonal(PersonNamed.NAME, "Name", FieldKind.TEXT);
 
   void validate(JournalEvent event) {
     if (event instanceof PersonNamed personNamed) {

@@ -1,6 +1,5 @@
 package org.candour.engine.people;
 
-import java.util.List;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -35,7 +34,6 @@ record PrivacyNoticeValidator(PeopleContext context, ValidationResult result) {
     }
     FieldKind kind =
         detail == PrivacyDetail.FULL_NOTICE ? FieldKind.WEB_ADDRESS : FieldKind.NARRATIVE;
-    return new Field(detail.key(), detail.label(), Optional.empty(), kind, List.of(), true)
-        .validate(answer);
+    return Field.ofPersonal(detail.key(), detail.label(), kind).validate(answer);
   }
 }

@@ -308,10 +308,7 @@ public record Roster(
 
   /** Returns a person's email address, or empty if it is unknown or erased. */
   public Optional<String> address(PersonId person) {
-    return Optional.ofNullable(addresses.get(person))
-        .map(Value::open)
-        .filter(Value.Text.class::isInstance)
-        .map(address -> ((Value.Text) address).text());
+    return Optional.ofNullable(addresses.get(person)).flatMap(Value::asText);
   }
 
   /** Returns the appointments for all dates, without withdrawn or reserved ones. */

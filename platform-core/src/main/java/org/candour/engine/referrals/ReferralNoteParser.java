@@ -38,8 +38,7 @@ import org.candour.engine.family.FamilyFields;
  * "question: answer" for each answer. Any other line continues the answer before it.
  */
 final class ReferralNoteParser {
-  private static final Field AGENCY =
-      new Field("agency", "Agency", Optional.empty(), FieldKind.TEXT, List.of(), true);
+  private static final Field AGENCY = Field.ofPersonal("agency", "Agency", FieldKind.TEXT);
   private static final Pattern PERSON = Pattern.compile("Person ([1-9]\\d?)(, also a subject)?");
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("[d MMMM ][MMMM ]uuuu", Locale.UK);

@@ -78,9 +78,7 @@ public record PeriodReportStatus(
   public String text(String section) {
     return Optional.ofNullable(edits.get(section))
         .map(entry -> entry.event().answers().get(ReportEvent.ReportSectionSaved.TEXT))
-        .map(Value::open)
-        .filter(Value.Text.class::isInstance)
-        .map(Value::displayText)
+        .flatMap(Value::asText)
         .orElse("");
   }
 

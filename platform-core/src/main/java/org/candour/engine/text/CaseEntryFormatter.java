@@ -227,10 +227,7 @@ public record CaseEntryFormatter(
   private static Optional<Field> reportAnswer(Framework framework, String id) {
     return ReportEvent.ReportSectionSaved.questionOf(id)
         .flatMap(framework::field)
-        .map(
-            question ->
-                new Field(
-                    id, question.label(), Optional.empty(), FieldKind.NARRATIVE, List.of(), true));
+        .map(question -> Field.ofPersonal(id, question.label(), FieldKind.NARRATIVE));
   }
 
   /** Creates a field for a built-in answer, such as a reason, that no framework defines. */
@@ -267,7 +264,7 @@ public record CaseEntryFormatter(
   }
 
   private static Field textPart(String id, String label) {
-    return new Field(id, label, Optional.empty(), FieldKind.TEXT, List.of(), true);
+    return Field.ofPersonal(id, label, FieldKind.TEXT);
   }
 
   private static Field builtInText(String id) {

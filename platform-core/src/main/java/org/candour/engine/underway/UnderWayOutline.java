@@ -42,21 +42,9 @@ public final class UnderWayOutline {
       Set.of(
           Meaning.SUBJECT_NAME, Meaning.SUBJECT_BIRTH, Meaning.INCIDENT_DATE, Meaning.SUBJECT_DIED);
   private static final Field APPOINTEE =
-      new Field(
-          PastStep.APPOINTEE,
-          "Name of the person appointed",
-          Optional.empty(),
-          FieldKind.TEXT,
-          List.of(),
-          true);
+      Field.ofPersonal(PastStep.APPOINTEE, "Name of the person appointed", FieldKind.TEXT);
   private static final Field OWN_REFERENCE =
-      new Field(
-          ReviewEvent.ReviewOpened.OWN_REFERENCE,
-          "Your reference",
-          Optional.empty(),
-          FieldKind.TEXT,
-          List.of(),
-          true);
+      Field.ofPersonal(ReviewEvent.ReviewOpened.OWN_REFERENCE, "Your reference", FieldKind.TEXT);
 
   private final Framework framework;
   private final ReviewType type;

@@ -286,10 +286,6 @@ record LearningItemReader(RequestContext request) {
   }
 
   private static String text(Optional<Value> value) {
-    return value
-        .map(Value::open)
-        .filter(Value.Text.class::isInstance)
-        .map(Value::displayText)
-        .orElse("");
+    return value.flatMap(Value::asText).orElse("");
   }
 }

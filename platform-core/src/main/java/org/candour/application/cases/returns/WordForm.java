@@ -92,7 +92,7 @@ public record WordForm(
   }
 
   private static Field box(String id, String label, FieldKind kind) {
-    return new Field(id, label, Optional.empty(), kind, List.of(), true);
+    return Field.ofPersonal(id, label, kind);
   }
 
   /** Returns the question that asks for the type of return, if there is a choice. */

@@ -75,7 +75,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
                     RollbackException.refused(
                         Reason.integrity("part", "That section is not in these minutes.")
                             .withRemedy("Select a section of the minutes.")));
-    new Field("text", "Notes", Optional.empty(), FieldKind.NARRATIVE, List.of(), true)
+    Field.ofPersonal("text", "Notes", FieldKind.NARRATIVE)
         .validate(new Value.Text(writeMinutes.text()))
         .ifPresent(
             error -> {

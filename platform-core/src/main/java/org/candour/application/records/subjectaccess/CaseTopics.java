@@ -137,10 +137,7 @@ final class CaseTopics {
 
   private void addPerson(String id, JournalEntry entry, String nameField, String role) {
     Optional<String> name =
-        Optional.ofNullable(entry.event().answers().get(nameField))
-            .map(Value::open)
-            .filter(Value.Text.class::isInstance)
-            .map(Value::displayText);
+        Optional.ofNullable(entry.event().answers().get(nameField)).flatMap(Value::asText);
     people.putIfAbsent(id, RecordedPerson.named(id, name, role + " in entry " + entry.sequence()));
   }
 

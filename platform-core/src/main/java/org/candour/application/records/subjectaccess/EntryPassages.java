@@ -49,8 +49,7 @@ final class EntryPassages {
     field.parts().forEach(part -> columns.put(part.field().id(), part.field()));
     for (Map<String, Value> row : table.rows()) {
       for (String id : row.keySet()) {
-        columns.computeIfAbsent(
-            id, key -> new Field(key, key, Optional.empty(), FieldKind.TEXT, List.of(), true));
+        columns.computeIfAbsent(id, key -> Field.ofPersonal(key, key, FieldKind.TEXT));
       }
     }
     return List.copyOf(columns.values());
