@@ -131,21 +131,8 @@ public record Field(
 
   /** Returns a copy with this text appended to the hint. */
   public Field withHint(String text) {
-    return new Field(
-        id,
-        label,
-        Optional.of(hint.map(existingHint -> existingHint + " ").orElse("") + text),
-        kind,
-        options,
-        personal,
-        none,
-        open,
-        parts,
-        allowsFuture,
-        maxRows,
-        notBefore,
-        factRules,
-        means);
+    return worded(
+        label, Optional.of(hint.map(existingHint -> existingHint + " ").orElse("") + text));
   }
 
   /** Returns a copy whose date must not be before that of another fact. */
@@ -447,9 +434,13 @@ public record Field(
 
   /** Returns a copy with another label. */
   public Field withLabel(String other) {
+    return worded(other, hint);
+  }
+
+  private Field worded(String label, Optional<String> hint) {
     return new Field(
         id,
-        other,
+        label,
         hint,
         kind,
         options,

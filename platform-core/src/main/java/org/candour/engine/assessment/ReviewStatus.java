@@ -101,43 +101,11 @@ public record ReviewStatus(
   }
 
   public ReviewStatus lackingReportAt(Set<String> recorded) {
-    return new ReviewStatus(
-        review,
-        type,
-        version,
-        opened,
-        agency,
-        tests,
-        steps,
-        offers,
-        closed,
-        ended,
-        prohibited,
-        namedOn,
-        recorded,
-        delays,
-        former,
-        heldOpenBy);
+    return with(steps, offers, recorded);
   }
 
   public ReviewStatus withOffers(List<Offer> offers) {
-    return new ReviewStatus(
-        review,
-        type,
-        version,
-        opened,
-        agency,
-        tests,
-        steps,
-        offers,
-        closed,
-        ended,
-        prohibited,
-        namedOn,
-        withoutReport,
-        delays,
-        former,
-        heldOpenBy);
+    return with(steps, offers, withoutReport);
   }
 
   /** Returns a copy that notes deadlines whose responsible role is vacant. */
@@ -229,6 +197,10 @@ public record ReviewStatus(
   }
 
   public ReviewStatus with(List<StepStatus> steps) {
+    return with(steps, offers, withoutReport);
+  }
+
+  private ReviewStatus with(List<StepStatus> steps, List<Offer> offers, Set<String> withoutReport) {
     return new ReviewStatus(
         review,
         type,

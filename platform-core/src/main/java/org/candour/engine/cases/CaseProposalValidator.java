@@ -79,9 +79,7 @@ public record CaseProposalValidator(
       entries.add(entry);
       current = current.plus(entry);
     }
-    return refused.isEmpty()
-        ? new Ruling.Admitted(entries)
-        : new Ruling.Refused(refused.stream().distinct().toList());
+    return Ruling.of(entries, refused);
   }
 
   /**

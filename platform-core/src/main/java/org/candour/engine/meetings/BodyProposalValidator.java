@@ -43,9 +43,7 @@ public record BodyProposalValidator(BodyFile bodyFile, Proposal proposal) {
       entries.add(entry);
       current = current.plus(entry);
     }
-    return refused.isEmpty()
-        ? new Ruling.Admitted(entries)
-        : new Ruling.Refused(refused.stream().distinct().toList());
+    return Ruling.of(entries, refused);
   }
 
   /** Duties that belong to no body are stored in a body journal with no body. */

@@ -48,9 +48,7 @@ public record PeopleProposalValidator(PeopleFile peopleFile, Proposal proposal) 
       entries.add(entry);
       current = current.plus(entry);
     }
-    return refused.isEmpty()
-        ? new Ruling.Admitted(entries)
-        : new Ruling.Refused(refused.stream().distinct().toList());
+    return Ruling.of(entries, refused);
   }
 
   /** An appointment uses the version in force on its first day; all other events use today's. */

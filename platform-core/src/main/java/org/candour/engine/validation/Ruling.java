@@ -9,6 +9,13 @@ import org.candour.domain.rule.Reason;
  * can be recorded too.
  */
 public sealed interface Ruling {
+  /** Admits the entries, unless there is any reason to refuse them. */
+  static Ruling of(List<JournalEntry> entries, List<Reason> refusals) {
+    return refusals.isEmpty()
+        ? new Admitted(entries)
+        : new Refused(refusals.stream().distinct().toList());
+  }
+
   /** The proposal is accepted, and these validated entries must be appended unchanged. */
   record Admitted(List<JournalEntry> entries) implements Ruling {
     public Admitted {

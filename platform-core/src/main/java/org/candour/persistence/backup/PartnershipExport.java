@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -35,6 +34,7 @@ import org.candour.persistence.backup.TableCatalogue.Column;
 import org.candour.persistence.jpa.FailoverDataSource;
 import org.candour.persistence.s3.S3ChunkStore;
 import org.candour.persistence.sql.Sql;
+import org.candour.persistence.sql.SqlAttachmentIntegrityCheck;
 
 /**
  * Exports a whole partnership to a file, row by row, from a consistent snapshot. It runs without
@@ -265,7 +265,7 @@ public final class PartnershipExport {
 
   /** Opens a zip entry. Its hash is added to the manifest when it is closed. */
   private OutputStream entry(ZipOutputStream zip, String name) throws IOException {
-    MessageDigest sha256 = sha256();
+    MessageDigest sha256 = SqlAttachmentIntegrityCheck.sha256();
     zip.putNextEntry(new ZipEntry(name));
     return new FilterOutputStream(new DigestOutputStream(zip, sha256)) {
       @Override
@@ -279,13 +279,5 @@ public final class PartnershipExport {
         manifest.put(name, HexFormat.of().formatHex(sha256.digest()));
       }
     };
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-    }
   }
 }

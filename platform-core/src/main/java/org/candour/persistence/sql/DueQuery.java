@@ -216,21 +216,23 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
     values.add(value);
   }
 
+  static DueRow dueRow(ResultSet row) throws SQLException {
+    return new DueRow(
+        OptionalKeyColumns.review(row.getString("review")),
+        row.getString("rule"),
+        row.getString("step"),
+        row.getString("owes"),
+        row.getInt("rung"),
+        row.getString("occurrence"),
+        SqlTimestamps.read(row, "due_at").orElseThrow(),
+        row.getString("state"));
+  }
+
   private static DueItem read(ResultSet row) throws SQLException {
-    DueRow due =
-        new DueRow(
-            OptionalKeyColumns.review(row.getString("review")),
-            row.getString("rule"),
-            row.getString("step"),
-            row.getString("owes"),
-            row.getInt("rung"),
-            row.getString("occurrence"),
-            SqlTimestamps.read(row, "due_at").orElseThrow(),
-            row.getString("state"));
     return new DueItem(
         row.getString("subject"),
         Optional.ofNullable(row.getString("reference")),
         SqlCaseRepository.parseSubject(row.getString("about")),
-        due);
+        dueRow(row));
   }
 }

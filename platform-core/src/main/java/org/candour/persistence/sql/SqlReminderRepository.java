@@ -22,7 +22,6 @@ import org.candour.application.common.store.reminders.ReminderRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.tasks.Task;
-import org.candour.persistence.jpa.OptionalKeyColumns;
 import org.candour.persistence.jpa.SqlTimestamps;
 
 /** The JDBC repository for the work that reminders are about. */
@@ -48,15 +47,7 @@ public record SqlReminderRepository(Sql sql) implements ReminderRepository {
   private static Deadline deadline(ResultSet row) throws SQLException {
     return new Deadline(
         row.getString("subject"),
-        new DueRow(
-            OptionalKeyColumns.review(row.getString("review")),
-            row.getString("rule"),
-            row.getString("step"),
-            row.getString("owes"),
-            row.getInt("rung"),
-            row.getString("occurrence"),
-            SqlTimestamps.read(row, "due_at").orElseThrow(),
-            row.getString("state")),
+        DueQuery.dueRow(row),
         Optional.ofNullable(row.getString("review_type")));
   }
 

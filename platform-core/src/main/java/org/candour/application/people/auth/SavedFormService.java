@@ -6,7 +6,6 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.crypto.AesGcmCipher;
 import org.candour.application.common.crypto.Secret;
+import org.candour.application.common.request.Clocks;
 import org.candour.application.common.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -251,6 +251,6 @@ public class SavedFormService {
   }
 
   private Instant now() {
-    return clock.instant().truncatedTo(ChronoUnit.MICROS);
+    return Clocks.now(clock);
   }
 }

@@ -4,12 +4,12 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.crypto.AesGcmCipher;
 import org.candour.application.common.crypto.Secret;
+import org.candour.application.common.request.Clocks;
 import org.candour.application.common.security.SecurityEvent;
 import org.candour.application.common.security.SecurityLogEntry;
 import org.candour.application.common.store.Store;
@@ -205,6 +205,6 @@ public class SessionService {
   }
 
   private Instant now() {
-    return clock.instant().truncatedTo(ChronoUnit.MICROS);
+    return Clocks.now(clock);
   }
 }
