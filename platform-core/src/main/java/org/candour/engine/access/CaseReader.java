@@ -45,17 +45,12 @@ final class CaseReader {
   private @Nullable Set<Long> sharedDocuments;
   private @Nullable Boolean handlesContacts;
 
-  CaseReader(CaseFile caseFile, Assessment assessment, PersonId person) {
-    this(caseFile, assessment, person, Optional.empty());
-  }
-
   CaseReader(
       CaseFile caseFile, Assessment assessment, PersonId person, Optional<AccessProfile> profile) {
     this.caseFile = caseFile;
     this.assessment = assessment;
     this.person = person;
-    this.authority =
-        Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
+    this.authority = caseFile.authorityAt(assessment.about());
     this.audits = authority.partnershipWidePost(person).isPresent();
     AccessRules rules = new AccessRules(caseFile, assessment);
     this.reviews =
@@ -334,8 +329,7 @@ final class CaseReader {
       return agencies(review).involved().stream().anyMatch(this::represents);
     }
     return caseFile
-            .frameworks()
-            .version(review.version())
+            .frameworkOf(review)
             .filter(
                 version ->
                     owner.isHeldBy(

@@ -1,10 +1,8 @@
 package org.candour.engine.meetings;
 
-import java.util.List;
 import java.util.Optional;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
-import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
@@ -18,14 +16,14 @@ final class TextAnswers {
   /** Requires an answer. {@code description} completes "Enter …". */
   static void require(
       ValidationResult result, JournalEvent event, String key, FieldKind kind, String description) {
-    if (BusinessEvent.text(event, key).isBlank()) {
+    if (event.displayTextOf(key).isBlank()) {
       result.addViolation(Reason.input(key, "Enter " + description + "."));
     }
     check(result, event, key, kind);
   }
 
   static void check(ValidationResult result, JournalEvent event, String key, FieldKind kind) {
-    Field field = new Field(key, Sentence.capitalise(key), Optional.empty(), kind, List.of(), true);
+    Field field = Field.ofPersonal(key, Sentence.capitalise(key), kind);
     result.addViolation(Optional.ofNullable(event.answers().get(key)).flatMap(field::validate));
   }
 }

@@ -55,17 +55,11 @@ record LearningItemReader(RequestContext request) {
   }
 
   private AccessScope scope() {
-    return AccessScope.of(
-        Engine.accessProfile(
-            request.data().history(),
-            request.data().appointments(),
-            request.person(),
-            request.now()));
+    return AccessScope.of(request.accessProfile());
   }
 
   private List<CaseRow> casesWithFindings(AccessScope scope) {
     return request
-        .tx()
         .repository(LearningRepository.class)
         .casesWithFindings(request.partnership(), scope);
   }
@@ -292,10 +286,6 @@ record LearningItemReader(RequestContext request) {
   }
 
   private static String text(Optional<Value> value) {
-    return value
-        .map(Value::open)
-        .filter(Value.Text.class::isInstance)
-        .map(Value::displayText)
-        .orElse("");
+    return value.flatMap(Value::asText).orElse("");
   }
 }

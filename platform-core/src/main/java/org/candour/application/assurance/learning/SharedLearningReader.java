@@ -39,8 +39,7 @@ final class SharedLearningReader {
 
   SharedLearningReader(RequestContext request) {
     this.request = request;
-    this.authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    this.authority = request.authority();
   }
 
   List<SharedLearning> of(CaseRow row) {
@@ -129,7 +128,7 @@ final class SharedLearningReader {
         Optional.of(
             new SharedLearning.Event(
                 meeting.title().isEmpty() ? "Learning event" : meeting.title(),
-                meeting.details().text(LearningEvent.VENUE),
+                meeting.details().textOf(LearningEvent.VENUE),
                 meeting.details().startsAt(),
                 stage(meeting))),
         meeting.replyBy(),

@@ -25,7 +25,6 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.scrutiny.Diary;
 import org.candour.engine.validation.Authority;
@@ -52,7 +51,7 @@ record WorkspaceBuilder(RequestContext request) {
 
   private List<ScrutinyWorkspace.Task> tasks(List<ScrutinyAuditView> audits) {
     Framework framework = request.caller().framework();
-    Authority authority = ScrutinyAudit.authority(request);
+    Authority authority = request.authority();
     Set<String> posts = authority.postsOf(request.person());
     Map<String, Optional<BodyView>> bodies = new HashMap<>();
     RecurringDutyCalculator calculator =
@@ -175,7 +174,7 @@ record WorkspaceBuilder(RequestContext request) {
       String name,
       String about,
       Optional<LocalDate> due) {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     long late =
         due.filter(today::isAfter)
             .map(
@@ -208,12 +207,7 @@ record WorkspaceBuilder(RequestContext request) {
   }
 
   private AccessScope scope() {
-    return AccessScope.of(
-        Engine.accessProfile(
-            request.data().history(),
-            request.data().appointments(),
-            request.person(),
-            request.now()));
+    return AccessScope.of(request.accessProfile());
   }
 
   private List<ScrutinyWorkspace.Meeting> meetings() {

@@ -132,7 +132,6 @@ record ReturnCommandHandler(
 
   private boolean put(String field, int number, Value value) {
     return context
-        .tx()
         .repository(DraftReturnRepository.class)
         .put(
             context.partnership(),
@@ -165,10 +164,10 @@ record ReturnCommandHandler(
                     Optional.of(at.agency()),
                     sendReturn.answer(),
                     sendReturn.answers(),
-                    new ReturnApproval(context, opened, at).writer())));
+                    new ReturnApproval(context, opened, at).writer(),
+                    Optional.empty())));
     if (!selfContained || duty.agreedFirst()) {
       context
-          .tx()
           .repository(DraftReturnRepository.class)
           .remove(context.partnership(), at.of(opened.row().id()));
     }
@@ -200,13 +199,7 @@ record ReturnCommandHandler(
     new ReturnReadCheck(context.request(), opened, at.review())
         .requireUnread(sent.entry(), at.agency());
     new CaseCommandHandler(context)
-        .withdraw(
-            opened.row(),
-            opened.journal(),
-            new Corrected(
-                sent.sequence(),
-                Corrected.WITHDRAWN,
-                Map.of(Corrected.WITHDRAWN, new Value.YesNo(true))));
+        .withdraw(opened.row(), opened.journal(), Corrected.withdrawalOf(sent.sequence()));
     restore(new HashMap<>(sent.event().answers()));
   }
 

@@ -179,35 +179,6 @@ public final class ListRows {
       Optional<String> status,
       Optional<String> unassignedReason,
       Optional<Task> task) {
-    /** Creates a row that is not linked to a step of a case. */
-    public WorkRow(
-        String reference,
-        String title,
-        String stepName,
-        String rule,
-        String responsiblePartyName,
-        Instant dueBefore,
-        boolean overdue,
-        boolean mine,
-        Optional<Outside> outside,
-        Optional<String> closed,
-        Optional<String> status,
-        Optional<String> nobody) {
-      this(
-          reference,
-          title,
-          stepName,
-          rule,
-          responsiblePartyName,
-          dueBefore,
-          overdue,
-          mine,
-          outside,
-          closed,
-          status,
-          nobody,
-          Optional.empty());
-    }
 
     /** Creates a row for a deadline in a case. */
     public WorkRow(
@@ -228,6 +199,7 @@ public final class ListRows {
           dueBefore,
           overdue,
           mine,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -428,23 +400,11 @@ public final class ListRows {
    *
    * @param requests the access requests that await the business unit; empty for other users
    * @param toConfirm the meeting records that the user has not yet confirmed
-   * @param toApprove the policy version that awaits the user's approval
    */
   public record Work(
       Counts counts,
       Page<WorkRow> due,
       List<MeetingRow> meetings,
       List<RequestRow> requests,
-      List<ToConfirm> toConfirm,
-      Optional<Integer> toApprove) {
-    /** Creates a work list with no version to approve. */
-    public Work(
-        Counts counts,
-        Page<WorkRow> due,
-        List<MeetingRow> meetings,
-        List<RequestRow> requests,
-        List<ToConfirm> toConfirm) {
-      this(counts, due, meetings, requests, toConfirm, Optional.empty());
-    }
-  }
+      List<ToConfirm> toConfirm) {}
 }

@@ -10,7 +10,6 @@ import org.candour.domain.body.Agency;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -35,30 +34,6 @@ public record Caller(
     boolean closed,
     PrimaryRole role,
     boolean scrutinises) {
-
-  /** Creates a caller who has the scrutiny pages only if they are a scrutineer. */
-  public Caller(
-      TenantUser user,
-      String name,
-      List<String> capacities,
-      Set<String> agencies,
-      boolean inBusinessUnit,
-      boolean scrutineer,
-      Framework framework,
-      boolean closed,
-      PrimaryRole role) {
-    this(
-        user,
-        name,
-        capacities,
-        agencies,
-        inBusinessUnit,
-        scrutineer,
-        framework,
-        closed,
-        role,
-        scrutineer);
-  }
 
   /** The refusal for any write to a closed partnership. */
   public static final Reason CLOSED =
@@ -86,7 +61,8 @@ public record Caller(
         scrutineer,
         framework,
         false,
-        roleOf(inBusinessUnit, scrutineer));
+        roleOf(inBusinessUnit, scrutineer),
+        scrutineer);
   }
 
   private static PrimaryRole roleOf(boolean inBusinessUnit, boolean scrutineer) {
@@ -103,7 +79,7 @@ public record Caller(
         .isPresent()) {
       return Optional.empty();
     }
-    Authority authority = Authority.at(now, data.history(), data.appointments());
+    Authority authority = data.authorityAt(now);
     List<Appointment> held = authority.appointments().heldBy(user.person(), authority.day());
     return authority
         .framework()
@@ -112,7 +88,7 @@ public record Caller(
             f ->
                 new Caller(
                     user,
-                    PersonNames.nameOf(data.names(), user.person()),
+                    data.nameOf(user.person()),
                     CapacityFormatter.all(held, f),
                     authority.appointments().agenciesOf(user.person(), authority.day()),
                     authority.isBusinessUnit(user.person()),

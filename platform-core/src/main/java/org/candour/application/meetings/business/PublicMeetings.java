@@ -17,11 +17,9 @@ import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.domain.journal.AttachedFile;
-import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.BusinessEvent.MeetingPublished;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
@@ -141,8 +139,7 @@ public record PublicMeetings(
   }
 
   private BodyFile bodyFile(String body) {
-    return data.bodyFile(
-        body, data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)), Optional.empty(), now);
+    return data.bodyFile(body, data.bodyJournal(body), Optional.empty(), now);
   }
 
   private Optional<MeetingStatus> status(BodyFile body, String meeting) {
@@ -221,7 +218,7 @@ public record PublicMeetings(
             .toList();
     List<ReleaseRow.PublicFile> papers = new ArrayList<>();
     for (JournalEntry entry : shown) {
-      String name = BusinessEvent.text(entry.event(), AttachedFile.NAME);
+      String name = entry.event().displayTextOf(AttachedFile.NAME);
       papers.add(
           new ReleaseRow.PublicFile(
               file(entry).id(),
@@ -267,6 +264,7 @@ public record PublicMeetings(
         meeting.startsAt().day(),
         updated,
         false,
-        papers);
+        papers,
+        List.of());
   }
 }

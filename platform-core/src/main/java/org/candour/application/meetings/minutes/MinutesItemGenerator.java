@@ -54,9 +54,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
   private Optional<CaseView> view(ItemStanding item) {
     RequestContext request = of.request();
     return request
-        .tx()
-        .cases()
-        .byId(request.partnership(), item.caseId())
+        .caseById(item.caseId())
         .flatMap(request::open)
         .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
         .filter(view -> view.toDeclare().isEmpty() && request.considers(item))
@@ -170,9 +168,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
             && known.happened().day().equals(of.meeting().startsAt().day())
         ? Stream.of(
             List.of(
-                Optional.ofNullable(actionAgreed.answers().get(ActionAgreed.TEXT))
-                    .map(text -> text.displayText())
-                    .orElse(""),
+                actionAgreed.displayTextOf(ActionAgreed.TEXT),
                 view.framework().register().agencyName(actionAgreed.agency())
                     + actionAgreed.person().map(person -> ", " + of.name(person)).orElse(""),
                 LondonTime.format(actionAgreed.by())))

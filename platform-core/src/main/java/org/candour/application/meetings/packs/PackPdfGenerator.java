@@ -177,9 +177,7 @@ public class PackPdfGenerator {
       PartnershipId partnership, PackRow pack, PackCopyRow asked, String worker)
       throws IOException {
     Optional<Found> found =
-        queries
-            .read(new TenantUser(partnership, asked.person()), request -> found(request, pack))
-            .flatMap(foundFound -> foundFound);
+        queries.find(new TenantUser(partnership, asked.person()), request -> found(request, pack));
     if (found.isEmpty()) {
       return asked.failed(PackFailure.NO_ACCESS);
     }
@@ -233,13 +231,7 @@ public class PackPdfGenerator {
   private record Found(PackContent content, String creator) {}
 
   private static Optional<Found> found(RequestContext request, PackRow pack) {
-    String reference =
-        request
-            .tx()
-            .cases()
-            .byId(request.partnership(), pack.subject())
-            .map(CaseRow::reference)
-            .orElse("");
+    String reference = request.caseById(pack.subject()).map(CaseRow::reference).orElse("");
     return PackContent.of(request, PackTarget.of(pack, reference), pack.made())
         .map(
             content -> {

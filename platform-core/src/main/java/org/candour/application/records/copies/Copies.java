@@ -96,11 +96,7 @@ public final class Copies {
     add(row.id(), own);
     lostTexts = own.lostTexts();
     List<CaseRow> others =
-        request
-            .tx()
-            .repository(DisclosureRepository.class)
-            .everyRecord(request.partnership())
-            .stream()
+        request.repository(DisclosureRepository.class).everyRecord(request.partnership()).stream()
             .filter(other -> !other.id().equals(row.id()))
             .toList();
     addOtherCases(
@@ -238,12 +234,11 @@ public final class Copies {
   }
 
   private HistoryRepository history() {
-    return request.tx().repository(HistoryRepository.class);
+    return request.repository(HistoryRepository.class);
   }
 
   private void addBody(String body) {
-    List<JournalEntry> journal =
-        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+    List<JournalEntry> journal = request.data().bodyJournal(body).entries();
     Set<String> items =
         journal.stream()
             .flatMap(entry -> itemAboutCase(entry.event()).stream())
@@ -273,7 +268,7 @@ public final class Copies {
                 .flatMap(entry -> caseOfItem(entry.event()).stream())
                 .allMatch(request::hasAccess);
         return ATTACHED_FILE
-            + (readable ? " “" + BusinessEvent.text(file.event(), AttachedFile.NAME) + "”" : "")
+            + (readable ? " “" + file.event().displayTextOf(AttachedFile.NAME) + "”" : "")
             + request
                 .tx()
                 .meetings()
@@ -349,7 +344,7 @@ public final class Copies {
   }
 
   private String nameAndContent(JournalEvent file) {
-    return BusinessEvent.text(file, AttachedFile.NAME) + "\n" + contentOf(file);
+    return file.displayTextOf(AttachedFile.NAME) + "\n" + contentOf(file);
   }
 
   private void addElsewhere(

@@ -17,7 +17,6 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.publication.ReleaseRepository;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
@@ -54,8 +53,7 @@ final class PublicationViewBuilder {
     this.request = request;
     this.opened = opened;
     this.view = CaseService.currentView(request, opened);
-    this.authority =
-        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    this.authority = request.authority();
     this.files =
         AttachmentService.files(request, opened.row().id(), view.history()).stream()
             .flatMap(file -> Stream.concat(Stream.of(file), file.earlier().stream()))
@@ -119,7 +117,6 @@ final class PublicationViewBuilder {
             .flatMap(
                 id ->
                     request
-                        .tx()
                         .repository(ReleaseRepository.class)
                         .find(request.partnership(), id)
                         .or(
@@ -215,10 +212,7 @@ final class PublicationViewBuilder {
     Function<PersonId, AccessDecision> access =
         Engine.accessChecker(opened.caseFile(), opened.assessment());
     return authority
-        .appointments()
-        .on(authority.day())
-        .map(Appointment::person)
-        .distinct()
+        .people()
         .filter(person -> !person.equals(request.person()) && !person.equals(draft.author()))
         .filter(person -> !authority.isScrutineer(person))
         .filter(

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.body.Post;
-import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -22,9 +21,7 @@ import org.candour.engine.validation.Authority;
 record BusinessOwners(Framework framework, Authority authority, Map<String, String> names) {
   static BusinessOwners of(RequestContext request) {
     return new BusinessOwners(
-        request.caller().framework(),
-        Authority.at(request.now(), request.data().history(), request.data().appointments()),
-        request.data().names());
+        request.caller().framework(), request.authority(), request.data().names());
   }
 
   Stream<BusinessGroup> bodies() {
@@ -148,10 +145,7 @@ record BusinessOwners(Framework framework, Authority authority, Map<String, Stri
         owner.isBusinessUnit()
             ? List.copyOf(authority.businessUnitMembers())
             : authority
-                .appointments()
-                .on(authority.day())
-                .map(Appointment::person)
-                .distinct()
+                .people()
                 .filter(
                     person ->
                         owner.is(person)

@@ -220,6 +220,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         Optional.of(new ListRows.Outside(body, duty.map(RecurringDuty::id))),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -241,7 +242,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
    * force that has it.
    */
   private Optional<Step> step(DueRow row) {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     List<Framework> untilNow =
         newestFirst().filter(framework -> !framework.inForceFrom().isAfter(today)).toList();
     for (Framework framework : untilNow) {
