@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A partnership's working days: Monday to Friday, excluding closures. Bank holidays are known only
- * up to {@code knownUntil}; counting beyond it gives a provisional date, never an error.
+ * A partnership's working days: Monday to Friday, excluding closures. Bank holidays are published
+ * only up to {@code knownUntil}; counting beyond it gives a provisional date, never an error.
  *
  * @param closures the non-working weekdays with their names, in date order; weekend entries are
  *     dropped

@@ -10,11 +10,11 @@ import org.candour.domain.time.WorkingCalendar;
 /**
  * Provides working calendars based on a region's bank holidays. These are the days published at
  * gov.uk/bank-holidays from {@link #KNOWN_FROM} to {@link #KNOWN_UNTIL}, with substitute days for
- * those that fall on a weekend. No holidays are listed outside that range, so a deadline counted
- * past its end is provisional.
+ * those that fall on a weekend. Later years follow the usual rules. The government may yet add or
+ * move a holiday in them, so a deadline counted past that range is provisional.
  *
- * <p>When the government publishes another year or a one-off holiday, a partnership can add it
- * immediately as a closure day. The next release then advances {@code KNOWN_UNTIL}.
+ * <p>When the government announces a one-off holiday, a partnership can add it immediately as a
+ * closure day.
  */
 public final class BankHolidays {
 
@@ -33,6 +33,9 @@ public final class BankHolidays {
 
   /** The end of the last year for which the government has published bank holidays. */
   public static final LocalDate KNOWN_UNTIL = LocalDate.of(2028, 12, 31);
+
+  /** The end of the listed range, later than any deadline that is counted in working days. */
+  private static final LocalDate LISTED_UNTIL = LocalDate.of(2099, 12, 31);
 
   private BankHolidays() {}
 
@@ -60,7 +63,7 @@ public final class BankHolidays {
             new WorkingCalendar(
                 regionName,
                 1,
-                JollydayHolidayLoader.load(code, KNOWN_FROM, KNOWN_UNTIL),
+                JollydayHolidayLoader.load(code, KNOWN_FROM, LISTED_UNTIL),
                 KNOWN_UNTIL));
   }
 

@@ -111,10 +111,11 @@ class BankHolidaysTest {
   }
 
   @Test
-  void are_known_to_the_end_of_2028_and_not_guessed_beyond() {
+  void follow_the_usual_rules_after_the_last_published_year() {
     assertEquals(LocalDate.of(2028, 12, 31), calendar.knownUntil());
-    assertTrue(
-        calendar.isWorkingDay(LocalDate.of(2029, 3, 30)), "Good Friday 2029 is not published");
+    assertEquals("Good Friday", calendar.closures().get(LocalDate.of(2029, 3, 30)));
+    assertEquals("Christmas Day", calendar.closures().get(LocalDate.of(2029, 12, 25)));
+    assertEquals("Christmas Day", calendar.closures().get(LocalDate.of(2099, 12, 25)));
   }
 
   @Test
