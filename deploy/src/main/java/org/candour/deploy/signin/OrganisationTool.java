@@ -56,15 +56,9 @@ public final class OrganisationTool {
           "This realm does not have organisations switched on. See docs/keycloak.md to upgrade it.");
     }
     Optional<JsonNode> existing = keycloak.find(PROVIDERS + "/" + options.alias());
-    String issuerBefore =
-        existing.map(found -> found.at("/config/issuer").asText()).orElse(options.issuer());
-    if (!issuerBefore.equals(options.issuer())) {
-      throw new SetupException(
-          "The alias "
-              + options.alias()
-              + " belongs to the issuer "
-              + issuerBefore
-              + ". Use a new alias, so that one issuer's users cannot be taken for another's.");
+    if (existing.isPresent()) {
+      requireUnchanged("issuer", existing.get().at("/config/issuer").asText(), options.issuer());
+      requireUnchanged("client", existing.get().at("/config/clientId").asText(), options.client());
     }
 
     String organisation = saveOrganisation(keycloak);
@@ -107,6 +101,18 @@ public final class OrganisationTool {
                 + options.alias()
                 + " to candour.sign-in.mfa.providers and restart Candour, or its staff will be refused."
             : "Its staff will also be asked for an authenticator app. Do not list it in candour.sign-in.mfa.providers.");
+  }
+
+  /**
+   * Accounts are linked by the provider's {@code sub}. Another issuer may give the same one to
+   * someone else, and Entra ID gives each client a different one.
+   */
+  private void requireUnchanged(String what, String before, String now) throws SetupException {
+    if (!before.equals(now)) {
+      throw new SetupException(
+          "The alias %s belongs to the %s %s, and so do its users' accounts. Use a new alias (see docs/keycloak.md)."
+              .formatted(options.alias(), what, before));
+    }
   }
 
   /** The realm refuses a password from a user with this role. */
