@@ -151,7 +151,7 @@ class KeycloakAccountsIT extends AbstractKeycloakTest {
     outsider.waitForURL(url -> url.startsWith(keycloak.issuer("police") + "/"));
     outsider.locator("#username").fill("jo@elsewhere.example");
     submit(outsider, "password", PASSWORD);
-    expect(outsider, "does not match the configured essential claim");
+    expect(outsider, "This work account cannot be used");
     assertThat(service.log()).doesNotContain("jo@");
   }
 
