@@ -9,8 +9,11 @@ import org.candour.persistence.jpa.JdbcUrl;
 import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlRestoreRepository;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
+import org.flywaydb.core.api.MigrationState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Migrates the schema and manages its grants.
@@ -69,9 +72,9 @@ public final class Schema {
       if (server.isCluster() && flyway.info().pending().length > 0) {
         Flyway nothing = flyway(address, ownerUser, ownerPassword, NOTHING);
         SchemaMigrationLock.prepare(nothing::migrate);
-        SchemaMigrationLock.withLock(owner, flyway::migrate);
+        SchemaMigrationLock.withLock(owner, () -> applyPending(flyway));
       } else {
-        flyway.migrate();
+        applyPending(flyway);
       }
       if (new SqlRestoreRepository(new Sql(owner)).hasInterruptedRestore()) {
         throw new IllegalStateException(
@@ -84,10 +87,46 @@ public final class Schema {
     }
   }
 
+  private static void applyPending(Flyway flyway) {
+    try {
+      flyway.migrate();
+    } catch (FlywayException e) {
+      requireNoneFailed(flyway.info(), e);
+      throw e;
+    }
+  }
+
+  /** The server cannot roll back DDL, so a migration that stopped part-way cannot be repeated. */
+  private static void requireNoneFailed(
+      MigrationInfoService history, @Nullable FlywayException cause) {
+    for (MigrationInfo migration : history.all()) {
+      if (migration.getState() == MigrationState.FAILED) {
+        throw new IllegalStateException(
+            "Migration "
+                + migration.getVersion()
+                + " did not finish"
+                + databaseError(cause)
+                + ", and cannot be undone. Restore the backup from before the upgrade into an empty database (see docs/upgrade.md).",
+            cause);
+      }
+    }
+  }
+
+  /** Gives only the error's number, because its text can quote a row. */
+  private static String databaseError(@Nullable Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof SQLException error) {
+        return " (database error " + error.getErrorCode() + ")";
+      }
+    }
+    return "";
+  }
+
   /**
    * Checks that a node can serve without migrating. The runtime user can do this.
    *
-   * @throws IllegalStateException if a migration is outstanding or a restore was interrupted
+   * @throws IllegalStateException if a migration is outstanding or failed, or a restore was
+   *     interrupted
    */
   public static void requireMigrated(String url, String user, String password) {
     String address = JdbcUrl.complete(url);
@@ -99,9 +138,14 @@ public final class Schema {
                   row -> 1,
                   List.of())
               .isEmpty();
-      if (!hasHistory || flyway(address, user, password, LATEST).info().pending().length > 0) {
-        throw new IllegalStateException(
-            "The database schema is older than this release." + MIGRATE);
+      String outdated = "The database schema is older than this release." + MIGRATE;
+      if (!hasHistory) {
+        throw new IllegalStateException(outdated);
+      }
+      MigrationInfoService history = flyway(address, user, password, LATEST).info();
+      requireNoneFailed(history, null);
+      if (history.pending().length > 0) {
+        throw new IllegalStateException(outdated);
       }
       if (new SqlRestoreRepository(sql).hasInterruptedRestore()) {
         throw new IllegalStateException(

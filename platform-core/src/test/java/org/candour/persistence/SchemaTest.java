@@ -1,5 +1,6 @@
 package org.candour.persistence;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.candour.persistence.sql.Sql;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -70,6 +72,36 @@ class SchemaTest {
             "select concat(table_name, '.', column_name) from information_schema.columns where"
                 + " table_schema = database() and data_type in ('datetime', 'timestamp')"
                 + " and datetime_precision <> 6 and table_name <> 'flyway_schema_history'"));
+  }
+
+  /** The first migration made a table, but was stopped before it was recorded. */
+  @Test
+  void says_to_restore_the_backup_after_an_interrupted_migration(TestStore db) {
+    DatabaseServer server = db.server();
+    String name = DatabaseServer.DATABASE + "_interrupted";
+    String url = server.url() + name;
+    server.asAdministrator("create database " + name);
+    try {
+      Schema.migrateTo(url, server.owner(), server.password(), Schema.NOTHING);
+      server.asAdministrator("create table " + name + ".partnership (id int primary key)");
+      ThrowingCallable migrate =
+          () ->
+              Schema.migrate(
+                  url,
+                  server.owner(),
+                  server.password(),
+                  DatabaseServer.RUNTIME,
+                  DatabaseServer.RUNTIME_PASSWORD);
+      String remedy = "Restore the backup";
+
+      assertThatThrownBy(migrate)
+          .hasMessageContainingAll("Migration 1 did not finish", remedy, "error 1050");
+      assertThatThrownBy(migrate).as("the run after that").hasMessageContaining(remedy);
+      assertThatThrownBy(() -> Schema.requireMigrated(url, server.owner(), server.password()))
+          .hasMessageContaining(remedy);
+    } finally {
+      server.asAdministrator("drop database " + name);
+    }
   }
 
   private static Set<String> tenantTables(TestStore db) throws SQLException {
