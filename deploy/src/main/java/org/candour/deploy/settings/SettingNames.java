@@ -10,7 +10,7 @@ import java.util.TreeSet;
  * ignored silently.
  */
 public final class SettingNames {
-  /** The service's own settings, matching the settings documentation. */
+  /** The settings of the service and its commands, matching the settings documentation. */
   public static final Set<String> SERVICE_SETTINGS =
       Set.of(
           "candour.address",
@@ -24,8 +24,8 @@ public final class SettingNames {
           "candour.backups.kept",
           "candour.callbacks.inside",
           "candour.db.owner.password",
-          "candour.db.owner.user",
           "candour.db.owner.password.file",
+          "candour.db.owner.user",
           "candour.db.password",
           "candour.db.password.file",
           "candour.db.url",
@@ -48,6 +48,10 @@ public final class SettingNames {
           "candour.heads.key",
           "candour.heads.seconds",
           "candour.home",
+          "candour.keycloak.address",
+          "candour.keycloak.client",
+          "candour.keycloak.secret",
+          "candour.keycloak.secret.file",
           "candour.log.format",
           "candour.log.output",
           "candour.mail.encryption",
@@ -66,9 +70,14 @@ public final class SettingNames {
           "candour.metrics.address",
           "candour.metrics.port",
           "candour.operators",
+          "candour.organisation.secret",
+          "candour.organisation.secret.file",
           "candour.partnerships",
           "candour.port",
+          "candour.programs.secret",
+          "candour.programs.secret.file",
           "candour.sent.kept",
+          "candour.service",
           "candour.service.operators",
           "candour.session.form-kept",
           "candour.session.idle",
@@ -84,22 +93,13 @@ public final class SettingNames {
           "candour.sign-in.mfa.service-accounts",
           "candour.sign-in.secret",
           "candour.sign-in.secret.file",
-          "candour.support.contact");
-
-  /** Settings for commands, and for MicroProfile JWT, which the application server reads itself. */
-  private static final Set<String> OTHERS =
-      Set.of(
-          "candour.keycloak.address",
-          "candour.keycloak.client",
-          "candour.keycloak.secret",
-          "candour.keycloak.secret.file",
-          "candour.organisation.secret",
-          "candour.organisation.secret.file",
-          "candour.programs.secret",
-          "candour.programs.secret.file",
-          "candour.service",
+          "candour.support.contact",
           "candour.token",
-          "candour.token.file",
+          "candour.token.file");
+
+  /** Settings for MicroProfile JWT, which the application server reads itself. */
+  private static final Set<String> JWT_SETTINGS =
+      Set.of(
           "mp.jwt.decrypt.key.algorithm",
           "mp.jwt.decrypt.key.location",
           "mp.jwt.token.cookie",
@@ -118,7 +118,7 @@ public final class SettingNames {
 
   public static Set<String> all() {
     Set<String> all = new TreeSet<>(SERVICE_SETTINGS);
-    all.addAll(OTHERS);
+    all.addAll(JWT_SETTINGS);
     return all;
   }
 
