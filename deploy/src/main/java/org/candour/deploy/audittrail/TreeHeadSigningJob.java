@@ -29,6 +29,9 @@ import org.eclipse.microprofile.config.Config;
  * candour.heads.seconds}, on one node at a time. The first run is soon after startup, to close any
  * gap.
  *
+ * <p>The schedule is kept in memory, so that no one can postpone the integrity check by editing the
+ * database.
+ *
  * <p>Correctness does not depend on the lease: if two nodes sign at once, one gets a write conflict
  * on the counter.
  */

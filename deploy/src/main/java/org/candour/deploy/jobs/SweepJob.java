@@ -9,6 +9,9 @@ import org.candour.domain.tenancy.PartnershipId;
 /**
  * A job that visits each partnership in turn, after it has changed or when its time has come.
  * {@link SweepRunner} decides which are due, and records the visits.
+ *
+ * <p>A change is a new journal entry, calendar or policy, a closing or reopening, or a move of a
+ * sandbox's clock. Changes are found in the database, so those of an earlier release count too.
  */
 public abstract class SweepJob implements Job {
   private static final Duration INTERVAL = Duration.ofMinutes(1);

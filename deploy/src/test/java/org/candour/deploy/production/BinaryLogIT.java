@@ -1,23 +1,27 @@
 package org.candour.deploy.production;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.production.ExternalDatabaseFixture.OWNER;
+import static org.candour.deploy.production.ExternalDatabaseFixture.OWNER_PASSWORD;
+import static org.candour.deploy.production.ExternalDatabaseFixture.RUNTIME;
+import static org.candour.deploy.production.ExternalDatabaseFixture.RUNTIME_PASSWORD;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -25,28 +29,30 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.PersonRow;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.deploy.launch.CommandRun;
+import org.candour.deploy.launch.JavaCommand;
 import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.TestClock;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.CloseableStore;
-import org.candour.persistence.Schema;
 import org.candour.persistence.StandaloneStoreFactory;
-import org.candour.persistence.backup.DatabaseBackup;
-import org.candour.persistence.backup.DatabaseRestore;
-import org.candour.persistence.backup.ServiceStorage;
 import org.candour.proof.SigningKey;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs on the bundled MariaDB, or on the server that {@code deploy/binary-log} names. */
+/**
+ * Follows the manual: the grants in docs/install.md, and the commands in docs/recovery.md. Runs on
+ * MySQL 8.4, or on the server that {@code deploy/binary-log} names.
+ */
 @DisplayName("A backup and the server's binary log")
 @Tag("long")
 class BinaryLogIT {
@@ -55,59 +61,69 @@ class BinaryLogIT {
   private static final String SERVER = System.getProperty("candour.test.logging-server", "");
 
   private final AtomicInteger writes = new AtomicInteger();
-  private final Path programs =
-      (SERVER.isEmpty()
-              ? Path.of(System.getProperty("candour.test.dist"), "mariadb")
-              : Path.of(SERVER))
-          .toAbsolutePath();
-  private final Path folder = Path.of("target/it", "log-" + UUID.randomUUID());
+
+  private final Path folder = Path.of("target/it", "log-" + UUID.randomUUID()).toAbsolutePath();
 
   /**
    * Nothing is lost or duplicated, even if it was written during the backup. Without the privilege,
    * a backup of MySQL records GTIDs instead of a position.
    */
   @ParameterizedTest(name = "with the REPLICATION CLIENT privilege: {0}")
-  @MethodSource("privileges")
-  void together_restore_to_the_last_second(boolean privileged) throws Exception {
-    try (BinlogServer from = BinlogServer.start(programs);
-        BinlogServer to = BinlogServer.start(programs)) {
-      if (privileged) {
-        from.run("grant replication client on *.* to " + BinlogServer.OWNER);
+  @ValueSource(booleans = {true, false})
+  void together_restore_the_same_server_to_a_chosen_second(boolean privileged) throws Exception {
+    try (BinlogServer server = BinlogServer.start(programs())) {
+      server.run(ExternalDatabaseFixture.NOBODY + ExternalDatabaseFixture.statements());
+      if (!privileged) {
+        server.run("revoke replication client on *.* from " + OWNER);
       }
-      Schema.migrate(from.url(), BinlogServer.OWNER, BinlogServer.PASSWORD, "candour_app", "app");
-      try (CloseableStore store =
-          StandaloneStoreFactory.open(from.url(), "candour_app", "app", WRITERS)) {
-        new PartnershipProvisioner(store, new YamlPolicyTexts(), TestClock.source()).open(KENT);
-        AtomicBoolean enough = new AtomicBoolean();
-        ExecutorService people = Executors.newFixedThreadPool(WRITERS);
-        List<Future<Integer>> all = new ArrayList<>();
-        for (int i = 0; i < WRITERS; i++) {
-          String name = "writer-" + i;
-          all.add(people.submit(() -> write(store, name, enough)));
-        }
-        awaitMoreWrites();
-        assertEquals("0", backup(from));
-        awaitMoreWrites();
-        enough.set(true);
-        for (Future<Integer> future : all) {
-          assertTrue(future.get() > 0);
-        }
-        people.shutdown();
-      }
-      assertEquals("0", restore(to));
-      assertTrue(!checksums(from).equals(checksums(to)), "something was written since the backup");
-      to.replay(logReader(), from, logPosition(from));
-      assertEquals(checksums(from), checksums(to));
+      prepareHost(server);
+      shell(server, "java -jar candour.jar migrate");
+      backUpWhileWriting(server);
+      Map<String, String> undamaged = checksums(server);
+      Instant stop = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+      Polling.until("the next second begins", () -> Instant.now().isAfter(stop));
+      server.run("use candour; delete from lease");
+
+      String restored =
+          shell(server, commandsWith("drop database").replace("/backups/monday", "monday"));
+      assertThat(checksums(server)).as("the backup alone").isNotEqualTo(undamaged);
+      shell(server, replayCommands(restored, stop, privileged || server.isMariaDb()));
+      assertThat(checksums(server)).isEqualTo(undamaged);
     }
   }
 
-  static List<Boolean> privileges() {
-    return SERVER.isEmpty() ? List.of(false) : List.of(true, false);
+  private void backUpWhileWriting(BinlogServer server) throws Exception {
+    AtomicBoolean enough = new AtomicBoolean();
+    ExecutorService people = Executors.newFixedThreadPool(WRITERS);
+    try (CloseableStore store =
+        StandaloneStoreFactory.open(server.url(), RUNTIME, RUNTIME_PASSWORD, WRITERS)) {
+      new PartnershipProvisioner(store, new YamlPolicyTexts(), TestClock.source()).open(KENT);
+      List<Future<Integer>> all = new ArrayList<>();
+      for (int i = 0; i < WRITERS; i++) {
+        String name = "writer-" + i;
+        all.add(people.submit(() -> write(store, name, enough)));
+      }
+      awaitMoreWrites();
+      shell(server, "java -jar candour.jar backup monday no-keys");
+      awaitMoreWrites();
+      enough.set(true);
+      for (Future<Integer> future : all) {
+        assertThat(future.get()).isPositive();
+      }
+    } finally {
+      people.shutdown();
+    }
+  }
+
+  private static Path programs() throws IOException, InterruptedException {
+    return SERVER.isEmpty()
+        ? Downloads.fromCondaForge("mysql-server=8.4", "mysql-client=8.4")
+        : Path.of(SERVER);
   }
 
   private static Path logReader() throws IOException, InterruptedException {
     return SERVER.isEmpty()
-        ? Downloads.fromDebian("mariadb-client").resolve("usr/bin/mariadb-binlog")
+        ? programs().resolve("bin/mysqlbinlog")
         : Path.of(System.getProperty("candour.test.binlog"));
   }
 
@@ -130,60 +146,76 @@ class BinaryLogIT {
     return written;
   }
 
-  private String backup(BinlogServer from) throws IOException {
-    return DatabaseBackup.run(
-        from.url(),
-        BinlogServer.OWNER,
-        BinlogServer.PASSWORD,
-        folder.resolve("backup").toString(),
-        "no-keys",
-        storage());
+  /**
+   * Puts the key, the programs and the administrator's login where the manual's commands look for
+   * them.
+   */
+  private void prepareHost(BinlogServer server) throws IOException, InterruptedException {
+    Path key = Files.createDirectories(folder.resolve("home/keys")).resolve("heads.pem");
+    Files.writeString(key, SigningKey.generate().pem());
+    Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+    Files.createSymbolicLink(folder.resolve("mysql"), server.client());
+    Files.createSymbolicLink(folder.resolve("mysqlbinlog"), logReader());
+    Files.writeString(
+        folder.resolve("admin.cnf"),
+        "[client]\nhost=127.0.0.1\nport=" + server.port() + "\nuser=root\n");
   }
 
-  private String restore(BinlogServer to) throws IOException {
-    return DatabaseRestore.run(
-        to.url(),
-        BinlogServer.OWNER,
-        BinlogServer.PASSWORD,
-        folder.resolve("backup").toString(),
-        "no-keys",
-        storage(),
-        Set.of());
+  /** Returns the manual's block of commands that contains this text. */
+  private static String commandsWith(String text) throws IOException {
+    return Pattern.compile("(?s)```sh\n(.*?)```")
+        .matcher(Files.readString(Path.of("docs/recovery.md")))
+        .results()
+        .map(block -> block.group(1))
+        .filter(block -> block.contains(text))
+        .findFirst()
+        .orElseThrow();
   }
 
-  private ServiceStorage storage() throws IOException {
-    Path key = Files.createDirectories(folder).resolve("heads.pem");
-    if (!Files.exists(key)) {
-      Files.writeString(key, SigningKey.generate().pem());
-    }
-    return new ServiceStorage(folder.resolve("heads"), key, folder.resolve("files.key"));
+  /** Fills in the manual's example with the time, and with what the restore printed. */
+  private static String replayCommands(String restored, Instant stop, boolean hasPosition)
+      throws IOException {
+    Matcher place =
+        Pattern.compile(
+                hasPosition
+                    ? "continues in (\\S+) from (\\d+)"
+                    : "after the transactions (\\S+)\\.")
+            .matcher(restored);
+    assertThat(place.find()).as("the place in the log: %s", restored).isTrue();
+    String time =
+        DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").format(stop.atOffset(ZoneOffset.UTC));
+    return commandsWith("mysqlbinlog")
+        .replace("2027-01-14 15:40:00", time)
+        .replace("binlog.000012", hasPosition ? place.group(1) : "log.000001")
+        .replace(
+            "--start-position=4711",
+            hasPosition
+                ? "--start-position=" + place.group(2)
+                : "--exclude-gtids=" + place.group(1));
   }
 
-  /** Returns the log position recorded in the backup and the log files from there on. */
-  private List<String> logPosition(BinlogServer from) throws IOException {
-    JsonNode log =
-        new ObjectMapper().readTree(folder.resolve("backup/backup.json").toFile()).path("log");
-    assertFalse(log.isEmpty(), "the backup records where the log continues");
-    List<String> where = new ArrayList<>();
-    String first = log.path("file").asText("log.000001");
-    where.add(
-        log.has("file")
-            ? "--start-position=" + log.path("position").asText()
-            : "--exclude-gtids=" + log.path("gtids").asText());
-    try (Stream<Path> files = Files.list(from.data().resolve("data"))) {
-      files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.matches("log\\.[0-9]+") && name.compareTo(first) >= 0)
-          .sorted()
-          .forEach(where::add);
-    }
-    return where;
+  /** Runs commands with the service's settings, on a host whose clock does not show UTC. */
+  private String shell(BinlogServer server, String commands)
+      throws IOException, InterruptedException {
+    String script = commands.replace("java -jar candour.jar", "\"$@\"");
+    ProcessBuilder bash =
+        new ProcessBuilder(
+            "bash",
+            "-ec",
+            server.isMariaDb() ? script.replace("--skip-gtids", "") : script,
+            "bash");
+    bash.command().addAll(JavaCommand.candour(folder.resolve("home"), List.of()));
+    bash.environment().putAll(ExternalDatabaseFixture.settings(server.url()));
+    bash.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+    bash.environment().put("TZ", "Asia/Tokyo");
+    CommandRun run = CommandRun.of(bash.directory(folder.toFile()));
+    run.expect(0);
+    return run.output();
   }
 
   private static Map<String, String> checksums(BinlogServer server) throws SQLException {
     Map<String, String> sums = new TreeMap<>();
-    try (Connection owner =
-            DriverManager.getConnection(server.url(), BinlogServer.OWNER, BinlogServer.PASSWORD);
+    try (Connection owner = DriverManager.getConnection(server.url(), OWNER, OWNER_PASSWORD);
         Statement statement = owner.createStatement()) {
       for (String table : List.of("person", "lease", "partnership", "framework", "calendar")) {
         try (var row = statement.executeQuery("checksum table " + table)) {

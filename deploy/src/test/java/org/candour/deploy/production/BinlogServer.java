@@ -15,8 +15,6 @@ import org.candour.deploy.launch.RunningService;
 
 /** A MySQL or MariaDB server with binary logging and its own data directory. */
 record BinlogServer(Path programs, Path data, int port, Process process) implements AutoCloseable {
-  static final String OWNER = "candour_owner";
-  static final String PASSWORD = "owner";
 
   /** Starts a server from the binaries in this directory. */
   static BinlogServer start(Path programs) throws IOException, InterruptedException {
@@ -64,15 +62,6 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
             .start();
     BinlogServer server = new BinlogServer(programs, data, port, process);
     server.awaitReady();
-    server.run(
-        ExternalDatabaseFixture.NOBODY
-            + "create database candour character set utf8mb4; create user "
-            + OWNER
-            + " identified by '"
-            + PASSWORD
-            + "'; grant all privileges on candour.* to "
-            + OWNER
-            + " with grant option; create user candour_app identified by 'app';");
     return server;
   }
 
@@ -110,48 +99,20 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
 
   /** Executes SQL as the administrator, using the server's own client. */
   void run(String sql) throws IOException, InterruptedException {
-    done(new ProcessBuilder(client()), data, sql);
+    done(
+        new ProcessBuilder(
+            command(
+                client(), "--no-defaults", "--host=127.0.0.1", "--port=" + port, "--user=root")),
+        data,
+        sql);
   }
 
-  private List<String> client() {
-    boolean maria = Files.exists(programs.resolve("bin/mariadb"));
-    return command(
-        programs.resolve(maria ? "bin/mariadb" : "bin/mysql"),
-        "--no-defaults",
-        "--host=127.0.0.1",
-        "--port=" + port,
-        "--user=root");
+  boolean isMariaDb() {
+    return Files.exists(programs.resolve("bin/mariadb"));
   }
 
-  /** Replays another server's binary log from a position, as docs/backup.md describes. */
-  void replay(Path binlog, BinlogServer from, List<String> where) throws Exception {
-    List<String> command = command(binlog, "--no-defaults", "--database=candour");
-    if (binlog.endsWith("mysqlbinlog")) {
-      command.add("--skip-gtids");
-    }
-    command.addAll(where);
-    Path log = data.resolve("log.sql");
-    Process read =
-        new ProcessBuilder(command)
-            .directory(from.data.resolve("data").toFile())
-            .redirectError(data.resolve("log.err").toFile())
-            .redirectOutput(log.toFile())
-            .start();
-    if (read.waitFor() != 0) {
-      throw new IOException(Files.readString(data.resolve("log.err")));
-    }
-    List<String> client = client();
-    client.add("--binary-mode");
-    client.add("candour");
-    Process write =
-        new ProcessBuilder(client)
-            .redirectInput(log.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(data.resolve("said").toFile())
-            .start();
-    if (write.waitFor() != 0) {
-      throw new IOException(Files.readString(data.resolve("said")));
-    }
+  Path client() {
+    return programs.resolve(isMariaDb() ? "bin/mariadb" : "bin/mysql");
   }
 
   private static void done(ProcessBuilder command, Path data, String input)
