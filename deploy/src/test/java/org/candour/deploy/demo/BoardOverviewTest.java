@@ -487,7 +487,8 @@ class BoardOverviewTest {
                                           "icb",
                                           Optional.empty(),
                                           ReportingFixture.TODAY,
-                                          Optional.of("It is done.")))),
+                                          Optional.of("It is done."),
+                                          Optional.empty()))),
                               CommandOptions.now())));
       for (Runnable change : changes) {
         List<PaperBlock> before = figures.get();
