@@ -21,6 +21,7 @@ import org.candour.application.common.store.publication.ReleaseRepository;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.engine.Engine;
@@ -37,34 +38,36 @@ class WaysOutTest {
   private static final Map<String, Set<String>> UNFILTERED =
       Map.of(
           "they compare, copy or erase it, and print none",
-              Set.of(
-                  "DuplicateReviewCheck",
-                  "FamilyMerger",
-                  "JournalCopies",
-                  "LearningCommandHandler",
-                  "ListedCaseCheck",
-                  "ReferralWithdrawal",
-                  "ReportQuotations",
-                  "ReturnCommandHandler",
-                  "ReturnUploadHandler",
-                  "SharedTexts"),
+          Set.of(
+              "DuplicateReviewCheck",
+              "FamilyMerger",
+              "JournalCopies",
+              "LearningCommandHandler",
+              "ListedCaseCheck",
+              "ReferralWithdrawal",
+              "ReportQuotations",
+              "ReturnCommandHandler",
+              "ReturnUploadHandler",
+              "SharedTexts"),
           "they read only ids, dates and counts",
-              Set.of(
-                  "ActionOwnership",
-                  "BusinessLists",
-                  "LearningNotifier",
-                  "MeetingActionsMatter",
-                  "SurveyLinkIssuer",
-                  "SurveyScheduler",
-                  "SurveyService"),
+          Set.of(
+              "ActionOwnership",
+              "BusinessLists",
+              "LearningNotifier",
+              "MeetingActionsMatter",
+              "SurveyLinkIssuer",
+              "SurveyScheduler",
+              "SurveyService"),
           "they print only what passes the disclosure check",
-              Set.of("CaseQuotations", "PeopleTables"),
+          Set.of("CaseQuotations", "PeopleTables"),
           "only the business unit or the scrutineer reads it",
-              Set.of("RetentionQueries", "SampledCase", "VisibleHistory"),
+          Set.of("RetentionQueries", "SampledCase", "VisibleHistory"),
           "it is a matter's title, audit form or audit report",
-              Set.of("AuditForms", "ScrutinyAudit", "UpcomingBusiness"),
+          Set.of("AuditForms", "ScrutinyAudit", "UpcomingBusiness"),
+          "it is a file's name: for whoever erases or checks the file, or only its extension",
+          Set.of("Copies", "PublicMeetings", "ReferredTextService"),
           "it is not text that was typed in a case",
-              Set.of("AccessCommandHandler", "MinutesViewBuilder", "PartnershipJournal"));
+          Set.of("AccessCommandHandler", "MinutesViewBuilder", "PartnershipJournal"));
 
   private static Set<String> callers(Class<?> owner, String... members) {
     return ProductClasses.ALL.get(owner).getCodeUnitAccessesToSelf().stream()
@@ -131,8 +134,9 @@ class WaysOutTest {
         callers(RequestContext.OpenedCase.class, "journal", "caseFile", "assessment"));
     unfiltered.addAll(callers(StoredCase.class, "caseFile", "assessment"));
     unfiltered.addAll(callers(CaseLoader.class, "file"));
-    unfiltered.addAll(callers(PartnershipData.class, "journal"));
-    Set<String> readers = callers(Value.class, "displayText");
+    unfiltered.addAll(callers(PartnershipData.class, "journal", "bodyJournal"));
+    Set<String> readers = callers(Value.class, "displayText", "asText");
+    readers.addAll(callers(JournalEvent.class, "textOf", "displayTextOf"));
     readers.addAll(callers(Value.Text.class, "text"));
     readers.addAll(callers(MatterAnswers.class, "<init>"));
     readers.addAll(callers(LearningJournal.class, "<init>"));
