@@ -26,11 +26,6 @@ record ComparisonCharts(Comparison comparison) {
   private static final List<Tone> TONES =
       List.of(Tone.NAVY, Tone.SKY, Tone.BLUE, Tone.MIST, Tone.GREY, Tone.REST);
 
-  /** A difference is a finding only with this many decisions on each side, and this large a gap. */
-  private static final int MIN_DECISIONS = 10;
-
-  private static final long MIN_GAP_PERCENT = 25;
-
   /** A column of a chart's table. */
   private record Column(String heading, Function<PartnershipFigures, String> cell) {
     static Column of(Measure measure) {
@@ -120,11 +115,7 @@ record ComparisonCharts(Comparison comparison) {
     List<PartnershipFigures> shown = all().stream().filter(each -> !each.blind()).toList();
     return chart(
         name,
-        outlier(shown, categories)
-            .orElseGet(
-                () ->
-                    Plural.count(comparison.total(Measure.DECISIONS), "decision")
-                        + Plural.choose(all().size(), "", " in " + all().size() + " partnerships")),
+        Plural.count(comparison.total(Measure.DECISIONS), "decision") + " made",
         categories.isEmpty()
             ? Optional.empty()
             : Optional.of(
@@ -149,36 +140,6 @@ record ComparisonCharts(Comparison comparison) {
           new StackedBars.Part(parts.size(), (double) chosen, percent(chosen, decided) + "%"));
     }
     return new StackedBars.Bar(figures.shortName(), Plural.count(decided, "decision"), parts);
-  }
-
-  /** Describes the outcome that one partnership chooses most in excess of the others. */
-  private static Optional<String> outlier(List<PartnershipFigures> shown, List<String> categories) {
-    Optional<String> headline = Optional.empty();
-    long widest = MIN_GAP_PERCENT - 1;
-    long decided = shown.stream().mapToLong(each -> each.count(Measure.DECISIONS)).sum();
-    for (String category : categories) {
-      long everywhere = shown.stream().mapToLong(each -> chosen(each, category)).sum();
-      for (PartnershipFigures figures : shown) {
-        long own = figures.count(Measure.DECISIONS);
-        long chosen = chosen(figures, category);
-        long here = percent(chosen, own);
-        long elsewhere = percent(everywhere - chosen, decided - own);
-        if (!category.isEmpty()
-            && Math.min(own, decided - own) >= MIN_DECISIONS
-            && here - elsewhere > widest) {
-          widest = here - elsewhere;
-          headline =
-              Optional.of(
-                  "%s chose %s in %d%% of decisions, against %d%% elsewhere"
-                      .formatted(
-                          figures.shortName(),
-                          Sentence.uncapitalise(PartnershipFigures.outcomeLabel(category)),
-                          here,
-                          elsewhere));
-        }
-      }
-    }
-    return headline;
   }
 
   /** Types of review have different limits, so a limit is given only for one type. */
@@ -327,13 +288,7 @@ record ComparisonCharts(Comparison comparison) {
                 each ->
                     each.shortName()
                         + " has "
-                        + Plural.count(each.count(Measure.ACTIONS_OVERDUE), "overdue action")
-                        + Plural.choose(
-                            all().size(),
-                            "",
-                            ", out of "
-                                + comparison.total(Measure.ACTIONS_OVERDUE)
-                                + " overdue in all"))
+                        + Plural.count(each.count(Measure.ACTIONS_OVERDUE), "overdue action"))
             .orElse("No actions are overdue"),
         Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.GREY, Tone.NAVY), "action")),
         Stream.concat(measures.stream(), Stream.of(Measure.ACTIONS_LATE)).map(Column::of).toList(),

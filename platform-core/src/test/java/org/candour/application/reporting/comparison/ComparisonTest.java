@@ -150,11 +150,10 @@ class ComparisonTest {
                 figures(ROWS, STANDARD, ReviewSummaries.Access.OPEN),
                 figures(reviews(10, 2026, "none", 10), STANDARD, ReviewSummaries.Access.OPEN)))
         .map(Chart::headline)
-        .anyMatch(headline -> headline.endsWith("44% of decisions, against 0% elsewhere"))
         .anyMatch(
             headline ->
                 headline.endsWith(", 9 of 16 “Rapid” referrals were considered within 15 days"))
-        .anyMatch(headline -> headline.endsWith("16 overdue actions, out of 26 overdue in all"));
+        .anyMatch(headline -> headline.endsWith("has 16 overdue actions"));
   }
 
   @Test
