@@ -147,7 +147,12 @@ final class LatenessChecks {
     neglect
         .unreviewedDelays()
         .filter(state.reference()::equals)
-        .forEach(any -> overdue.add(List.of("Review the delay", "business unit")));
+        .forEach(
+            any ->
+                overdue.add(
+                    List.of(
+                        "Review the delay",
+                        plain(world.framework().localTerms().get("business unit")))));
     same(
         "Overdue tasks of " + state.reference(),
         listed.stream()

@@ -211,6 +211,10 @@ public record Framework(
     return glossary.localTerms();
   }
 
+  public String businessUnitName() {
+    return localTerms().getOrDefault("business unit", "Business unit");
+  }
+
   public Map<String, String> tags() {
     return glossary.tags();
   }

@@ -3,7 +3,7 @@ package org.candour.engine.summary;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.domain.body.Register;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
@@ -46,8 +46,10 @@ public record OwedTask(
       return new Party(owner.code(), owner.agency().isPresent() ? "" : owner.label());
     }
 
-    public String nameIn(Register register) {
-      return StepDeadline.agencyOf(code).map(register::policyAgencyName).orElse(name);
+    public String nameIn(Framework framework) {
+      return code.equals(BUSINESS_UNIT.code())
+          ? framework.businessUnitName()
+          : StepDeadline.agencyOf(code).map(framework.register()::policyAgencyName).orElse(name);
     }
 
     /** Whether it is this body, or its chair. */

@@ -81,7 +81,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
   }
 
   private MailSender businessUnit() {
-    String name = framework.localTerms().getOrDefault("business unit", "Business unit");
+    String name = framework.businessUnitName();
     return officeTelephone()
         .map(
             number ->
