@@ -117,8 +117,8 @@ final class CaseReader {
         || caseFile.journal().stream()
             .anyMatch(
                 other ->
-                    other.metadata().equals(entry.metadata())
-                        && other.event() instanceof ReviewEvent.ReviewOpened opened
+                    other.event() instanceof ReviewEvent.ReviewOpened opened
+                        && other.metadata().equals(entry.metadata())
                         && represents(opened.agency()));
   }
 

@@ -66,15 +66,14 @@ final class RestrictedQuotations {
         .flatMap(recorded -> recorded.quotations().stream())
         .filter(quoted -> restricted.test(quoted.source()) || addresses.contains(quoted.source()))
         .forEach(quotations::add);
-    texts.forEach(this::followErasure);
+    texts.stream().filter(text -> isLeftByErasure(text.answer())).forEach(this::followErasure);
     collectSentences();
     findQuotations();
   }
 
   private void followErasure(AnswerText text) {
     for (QuotedWords quoted : List.copyOf(quotations)) {
-      if (isLeftByErasure(text.answer())
-          && original(quoted.answer()).equals(original(text.answer()))) {
+      if (original(quoted.answer()).equals(original(text.answer()))) {
         texts.stream()
             .filter(
                 earlier ->
@@ -97,6 +96,7 @@ final class RestrictedQuotations {
   }
 
   private void collectSentences() {
+    Map<String, RestrictedWords> byAddress = new HashMap<>();
     List<WordIndex> open =
         texts.stream()
             .filter(text -> !restricted.test(text.answer()) && isOwnAccount(text.answer()))
@@ -120,7 +120,7 @@ final class RestrictedQuotations {
                 text.answer(),
                 quoted.source(),
                 addresses.contains(quoted.source())
-                    ? RestrictedWords.ofAddress(words)
+                    ? byAddress.computeIfAbsent(words, RestrictedWords::ofAddress)
                     : RestrictedWords.of(words, List.of())));
       }
     }

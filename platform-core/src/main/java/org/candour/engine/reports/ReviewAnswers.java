@@ -3,6 +3,7 @@ package org.candour.engine.reports;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
@@ -90,25 +91,27 @@ public record ReviewAnswers(
                     .filter(referral -> !referral.opened(review))
                     .flatMap(this::ofReferral)
                     .filter(ReviewAnswer::isNarrative));
+    Predicate<ReviewAnswer> inOtherWords = answersInOtherWords(id);
     return given.filter(
         answer ->
             answer.origin() != ReviewAnswer.Origin.REFERRAL_NOTE
-                && (answer.field().id().equals(id) || answersInOtherWords(answer, id)));
+                && (answer.field().id().equals(id) || inOtherWords.test(answer)));
   }
 
   /** Whether a referral for another type of review gives what this one's form asks for. */
-  private boolean answersInOtherWords(ReviewAnswer answer, String id) {
+  private Predicate<ReviewAnswer> answersInOtherWords(String id) {
     ReviewType.Referral form = review.type().referral();
     List<Field> asked =
         Stream.concat(
                 form.questions().stream().map(PathwayQuestion::field),
                 form.facts().stream().map(framework.facts()::get))
             .toList();
-    return wholeCase
-        && answer.origin() == ReviewAnswer.Origin.REFERRAL
-        && asked.stream().noneMatch(own -> own.id().equals(answer.field().id()))
-        && asked.stream()
-            .anyMatch(own -> own.id().equals(id) && CaseReferral.asksTheSame(own, answer.field()));
+    List<Field> wanted = asked.stream().filter(own -> own.id().equals(id)).toList();
+    return answer ->
+        wholeCase
+            && answer.origin() == ReviewAnswer.Origin.REFERRAL
+            && wanted.stream().anyMatch(own -> CaseReferral.asksTheSame(own, answer.field()))
+            && asked.stream().noneMatch(own -> own.id().equals(answer.field().id()));
   }
 
   /** Returns the answers that a section is drafted from. */
