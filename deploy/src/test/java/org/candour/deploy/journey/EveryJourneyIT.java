@@ -51,7 +51,8 @@ class EveryJourneyIT {
             .map(
                 story ->
                     DynamicTest.dynamicTest(
-                        story.name(), () -> play(new Journey(setting, story), true))),
+                        story.name(),
+                        () -> play(new Journey(setting, story, new OptionalControls()), true))),
         Stream.of(DynamicTest.dynamicTest("and the tasks that come later", this::playWhatIsLeft)));
   }
 

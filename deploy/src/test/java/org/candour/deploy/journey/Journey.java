@@ -33,10 +33,10 @@ final class Journey {
   private final Story story;
   private final List<Case> cases = new ArrayList<>();
 
-  Journey(Setting setting, Story story) {
+  Journey(Setting setting, Story story, OptionalControls controls) {
     this.setting = setting;
     this.story = story;
-    cases.add(new Case(setting, story, Optional.of(new OptionalControls())));
+    cases.add(new Case(setting, story, Optional.of(controls)));
     while (cases.size() < story.cases()) {
       cases.add(new Case(setting, story, Optional.empty()));
     }

@@ -49,7 +49,7 @@ final class OptionalControls {
   }
 
   private static String key(Page page, Element control) {
-    return page.url().getPath().replaceAll("[^/]*[0-9][^/]*", "*")
+    return page.url().getPath().replaceFirst("^/p/[^/]+", "").replaceAll("[^/]*[0-9][^/]*", "*")
         + " "
         + (control.text().matches("[0-9]+\\. .*")
             ? "1."
