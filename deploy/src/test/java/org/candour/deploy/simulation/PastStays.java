@@ -120,13 +120,15 @@ final class PastStays implements Observer {
         .isPresent();
   }
 
-  /** A decision may withdraw earlier work, which is then owed again, or replace an outcome. */
+  /**
+   * A decision may withdraw earlier work, which is then owed again or stops, or replace an outcome.
+   */
   private static boolean isSentBack(CaseState state, Completion done, List<JournalEvent> since) {
     return since.stream().anyMatch(DecisionEvent.class::isInstance)
         && status(state, done)
             .filter(
                 status ->
-                    !status.isDone()
+                    status.state() != StepStatus.State.MET
                         || status.step() instanceof Step.Decision
                         || status.step() instanceof Step.Endorsement)
             .isPresent();
