@@ -378,6 +378,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("redirect-report:chair", story.unit());
     all.put("case", file.path("reference").asText());
     all.put("letter", "referrer");
+    all.put("{review}/letters:referral", ""); // the review's own referrer
+    all.put("getLetter:referral", "");
     all.putIfAbsent("proposal", "colleague");
     all.put("getContactLetter:letter", "invitation");
     all.put("{member}/letters:letter", "invitation");
