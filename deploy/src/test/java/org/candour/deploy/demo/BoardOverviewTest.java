@@ -35,6 +35,7 @@ import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.Total;
+import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.work.home.HomeView;
 import org.candour.document.write.chart.Chart;
@@ -221,6 +222,19 @@ class BoardOverviewTest {
   void a_members_board_paper_names_the_decisions_that_they_cannot_open() {
     assertThat(text(paper(user("mk-together", "owen-pritchard"), false)))
         .contains("For the board to decide", "Assurance risk (RISK-2026-0001)");
+  }
+
+  @Test
+  void a_highlight_report_names_what_its_group_has_put_to_the_board() {
+    assertThat(highlight("assurance-highlight-report"))
+        .containsSubsequence(
+            "the board to decide", "Consider the escalated risk", "RISK-2026-0001");
+    assertThat(highlight("delivery-highlight-report")).doesNotContain("RISK-2026-0001");
+  }
+
+  private static String highlight(String type) {
+    return text(
+        fixture.casework.periodReports().paper(MK, new ReportKey(type, "2026-04")).orElseThrow());
   }
 
   @Test

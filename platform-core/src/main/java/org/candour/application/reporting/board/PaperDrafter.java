@@ -19,6 +19,7 @@ import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reporting.summary.SummaryProjector;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
@@ -186,18 +187,21 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                 group
                     .map(OwedTask.Party.of(owner)::belongsTo)
                     .orElseGet(() -> boards.contains(owner.code())));
+    List<WaitingItems.Decision> raised =
+        group.map(body -> putToBoard(body, boards)).orElse(List.of());
     List<PaperBlock.Line> lines =
         Stream.concat(
-                waiting
-                    .decisionsIn(row -> summaries.access(row) != ReviewSummaries.Access.CONFLICT)
-                    .stream()
+                Stream.concat(raised.stream(), waiting.decisionsIn(this::isListed).stream())
+                    .distinct()
                     .map(
                         decision ->
                             PaperBlock.Line.of(
                                     List.of(new CountedRow(decision.review(), summaries.day())),
                                     decision.step().taskName(),
                                     titles.name(decision.review()),
-                                    decision.detail())
+                                    ((raised.contains(decision) ? "For the board. " : "")
+                                            + decision.detail())
+                                        .strip())
                                 .linkedTo(
                                     Optional.of(decision.review())
                                         .filter(summaries::canOpen)
@@ -213,10 +217,28 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                                     closure.detail())
                                 .linkedTo(closure.action().path())))
             .toList();
-    String heading = "For " + group.map(this::groupName).orElse("the board") + " to decide";
+    String heading =
+        "For "
+            + group.map(this::groupName).orElse("the board")
+            + (raised.isEmpty() ? "" : " or the board")
+            + " to decide";
     return lines.isEmpty()
         ? Optional.empty()
         : Optional.of(new PaperBlock(PaperBlock.Kind.DECISIONS, heading, lines, ""));
+  }
+
+  /** Returns what the board must decide in a group's own business, other than its reports. */
+  private List<WaitingItems.Decision> putToBoard(String body, Set<String> boards) {
+    return new WaitingItems(request, summaries, owner -> boards.contains(owner.code()))
+        .decisionsIn(
+            row ->
+                isListed(row)
+                    && Boards.isOpenedBy(body, row, framework())
+                    && framework().pathway(row.type()).flatMap(PeriodReportTemplate::of).isEmpty());
+  }
+
+  private boolean isListed(ReviewSummary row) {
+    return summaries.access(row) != ReviewSummaries.Access.CONFLICT;
   }
 
   private String groupName(String body) {

@@ -18,9 +18,11 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.DutyHistory;
+import org.candour.engine.summary.ReviewSummary;
 
 /** A policy does not say which body is its board, but the board approves the annual report. */
 public final class Boards {
@@ -55,6 +57,16 @@ public final class Boards {
                     .stream())
         .flatMap(document -> document.signOffs().stream())
         .map(Step::owner);
+  }
+
+  /** Whether the policy lets this group, and no other, open that kind of business. */
+  public static boolean isOpenedBy(String body, ReviewSummary matter, Framework framework) {
+    return framework.pathway(matter.type()).filter(ReviewType::isMatter).stream()
+        .flatMap(type -> type.referral().by().stream())
+        .flatMap(Boards::bodyOf)
+        .distinct()
+        .toList()
+        .equals(List.of(body));
   }
 
   /** Returns the id of the body that an owner is, or chairs. */

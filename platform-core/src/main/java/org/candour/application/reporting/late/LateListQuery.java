@@ -16,7 +16,6 @@ import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reporting.summary.UnfinishedWork;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.OwedTask;
@@ -140,7 +139,11 @@ public record LateListQuery(RequestContext request) {
             (row, summary) -> {
               referrals.withoutReview(row, summary).ifPresent(single::add);
               for (ReviewSummary review : summary.reviews()) {
-                boolean ownBusiness = group.filter(body -> opens(body, review)).isPresent();
+                boolean ownBusiness =
+                    group
+                        .filter(
+                            body -> Boards.isOpenedBy(body, review, request.caller().framework()))
+                        .isPresent();
                 LateReview.of(
                         review,
                         summary.tasks().stream().filter(task -> ownBusiness || wanted.test(task)),
@@ -158,16 +161,6 @@ public record LateListQuery(RequestContext request) {
     }
     return Stream.concat(
         reviews.stream(), single.stream().filter(late -> wanted.test(late.task())));
-  }
-
-  /** Whether the policy lets this group, and no other, open that kind of business. */
-  private boolean opens(String body, ReviewSummary matter) {
-    return request.caller().framework().pathway(matter.type()).filter(ReviewType::isMatter).stream()
-        .flatMap(type -> type.referral().by().stream())
-        .flatMap(Boards::bodyOf)
-        .distinct()
-        .toList()
-        .equals(List.of(body));
   }
 
   private Stream<LateAction> actions(UnfinishedWork unfinished, Optional<LocalDate> droppedSince) {
