@@ -18,6 +18,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.PeriodReportTemplate;
@@ -65,8 +66,13 @@ record BusinessWork(World world) {
 
   /** Tallies its participants, and then the replies that chose each option of each question. */
   private void holdCourse(ReviewType type) {
-    // A course that is only planned does not count.
-    open(type, world.clock().today().plusYears(2));
+    if (type.referral().questions().stream()
+        .map(PathwayQuestion::field)
+        .filter(field -> field.kind() == FieldKind.DAY)
+        .allMatch(Field::allowsFuture)) {
+      // A course that is only planned does not count.
+      open(type, world.clock().today().plusYears(2));
+    }
     // Its survey is not due until months afterwards.
     LocalDate held = world.clock().today().minusMonths(4);
     String reference = open(type, held);
