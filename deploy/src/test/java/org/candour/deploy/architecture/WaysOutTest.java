@@ -64,7 +64,7 @@ class WaysOutTest {
           Set.of("RetentionQueries", "SampledCase", "VisibleHistory"),
           "it is a matter's title, audit form or audit report",
           Set.of("AuditForms", "ScrutinyAudit", "UpcomingBusiness"),
-          "it is a file's name: for whoever erases or checks the file, or only its extension",
+          "it uses only a file's extension, or names the file to the person erasing or checking it",
           Set.of("Copies", "PublicMeetings", "ReferredTextService"),
           "it is not text that was typed in a case",
           Set.of("AccessCommandHandler", "MinutesViewBuilder", "PartnershipJournal"));

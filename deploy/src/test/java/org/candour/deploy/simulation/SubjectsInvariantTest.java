@@ -46,8 +46,8 @@ import org.junit.jupiter.api.TestFactory;
  * report, and each of these must be true:
  *
  * <ul>
- *   <li>Each review's pack has every referral's account, for the business manager. The rapid
- *       review's pack has them for whoever recorded the decision.
+ *   <li>The business manager sees every referral in each review's pack. The person who recorded the
+ *       decision sees them all in the rapid review's pack.
  *   <li>The report credits each referrer.
  *   <li>Each harmed child and each death has a notice. The report gives its date and, if there are
  *       several notices, the child's name.
