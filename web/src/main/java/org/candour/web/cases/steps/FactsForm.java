@@ -35,9 +35,17 @@ import org.candour.web.common.form.Question;
  * The form for a case's facts. It is prefilled with the known values, and only changes are
  * recorded.
  */
-record FactsForm(CaseView view, FormData formData, List<Field> fields) {
+record FactsForm(CaseView view, FormData formData, List<Field> fields, EditedAnswers edits) {
   FactsForm(CaseView view, FormData formData) {
     this(view, formData, fieldsOf(view, formData));
+  }
+
+  private FactsForm(CaseView view, FormData formData, List<Field> fields) {
+    this(
+        view,
+        formData,
+        fields,
+        new EditedAnswers(FormAnswers.FACT, fields, view.assessment().facts().values(), formData));
   }
 
   FormFlow flow() {
@@ -89,16 +97,7 @@ record FactsForm(CaseView view, FormData formData, List<Field> fields) {
         .anyMatch(fact.id()::equals);
   }
 
-  private Map<String, Value> known() {
-    return view.assessment().facts().values();
-  }
-
-  private EditedAnswers edits() {
-    return new EditedAnswers(FormAnswers.FACT, fields(), known(), formData);
-  }
-
   private FormPage page(List<FieldError> errors) {
-    EditedAnswers edits = edits();
     FormData shown = edits.forRedisplay();
     List<Question> questions =
         fields().stream()
@@ -126,7 +125,6 @@ record FactsForm(CaseView view, FormData formData, List<Field> fields) {
   }
 
   List<FieldError> errors() {
-    EditedAnswers edits = edits();
     List<FieldError> errors = new ArrayList<>(concurrentEdits());
     errors.addAll(FormAnswers.read(FormAnswers.FACT, edits.editedFields(), formData).errors());
     errors.addAll(edits.clearedFieldErrors());
@@ -138,7 +136,7 @@ record FactsForm(CaseView view, FormData formData, List<Field> fields) {
   }
 
   private DateWarnings dateWarnings() {
-    Map<String, Value> all = new HashMap<>(known());
+    Map<String, Value> all = new HashMap<>(view.assessment().facts().values());
     Map<String, Value> changed = changed();
     all.putAll(changed);
     return new DateWarnings(

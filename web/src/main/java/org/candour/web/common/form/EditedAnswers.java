@@ -16,21 +16,36 @@ import org.candour.domain.form.Field;
  * Reads a merged form of a framework's questions as the typed answers that differ from the record.
  * A repeating group is one question to {@link StaleFormMerge}, so two people's rows are never
  * mixed.
- *
- * @param stored the current values
  */
-public record EditedAnswers(
-    String beginning, List<Field> fields, Map<String, Value> stored, FormData formData) {
+public final class EditedAnswers {
   private static final List<String> FIELD_SUFFIXES =
       List.of("", "-day", "-month", "-year", "-time", "-unknown", "-none");
 
-  private FieldFingerprints current() {
-    return FieldFingerprints.of(fields, stored);
+  private final String beginning;
+  private final List<Field> fields;
+  private final Map<String, Value> stored;
+  private final FormData formData;
+  private final FieldFingerprints current;
+  private final StaleFormMerge merged;
+  private final List<Field> edited;
+
+  /** Merges the form with the current values, which are {@code stored}. */
+  public EditedAnswers(
+      String beginning, List<Field> fields, Map<String, Value> stored, FormData formData) {
+    this.beginning = beginning;
+    this.fields = fields;
+    this.stored = stored;
+    this.formData = formData;
+    current = FieldFingerprints.of(fields, stored);
+    merged = merge(current);
+    FormData shown = FormData.of(merged.fields());
+    FormData saved = FormPrefill.with(beginning, fields, stored);
+    edited =
+        fields.stream().filter(field -> !mark(field, shown).equals(mark(field, saved))).toList();
   }
 
   /** A form that sent no fingerprints is taken to have shown the current values. */
-  private StaleFormMerge merged() {
-    FieldFingerprints now = current();
+  private StaleFormMerge merge(FieldFingerprints now) {
     FieldFingerprints then = FieldFingerprints.from(formData).orElse(now);
     List<StaleFormMerge.Versions> questions = new ArrayList<>();
     Map<String, List<String>> saved = new LinkedHashMap<>();
@@ -54,11 +69,7 @@ public record EditedAnswers(
 
   /** Returns the fields whose merged answer is not the stored one. */
   public List<Field> editedFields() {
-    FormData merged = forRedisplay();
-    FormData saved = FormPrefill.with(beginning, fields, stored);
-    return fields.stream()
-        .filter(field -> !mark(field, merged).equals(mark(field, saved)))
-        .toList();
+    return edited;
   }
 
   private String mark(Field field, FormData data) {
@@ -81,7 +92,7 @@ public record EditedAnswers(
    * @param editor returns the name of the user who changed a field
    */
   public List<FieldError> conflicts(Function<Field, String> editor) {
-    List<String> conflicts = merged().conflicts();
+    List<String> conflicts = merged.conflicts();
     return fields.stream()
         .filter(field -> conflicts.contains(field.id()))
         .map(field -> FieldError.input(beginning + field.id(), conflicts(field, editor)))
@@ -134,12 +145,12 @@ public record EditedAnswers(
    * values.
    */
   public FormData forRedisplay() {
-    return FormData.of(merged().fields());
+    return FormData.of(merged.fields());
   }
 
   /** Returns the fingerprints of the current values, for the form's hidden field. */
   public String shown() {
-    return current().serialise();
+    return current.serialise();
   }
 
   private ParsedField parse(Field field) {
