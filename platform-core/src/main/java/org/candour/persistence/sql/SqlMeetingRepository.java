@@ -159,8 +159,8 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
       return List.of();
     }
     return sql.query(
-        "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i"
-            + " join meeting m on m.partnership = i.partnership and m.body = i.body"
+        "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i force index (meeting_item_case)"
+            + " straight_join meeting m on m.partnership = i.partnership and m.body = i.body"
             + " and m.meeting = i.meeting where i.partnership = ? and i.case_id = ?"
             + " order by i.body, i.meeting, i.item",
         row -> new CaseMeetingRow(meeting(row, "meeting_state"), item(row)),
@@ -175,8 +175,8 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     values.addAll(caseIds);
     return sql.query(
-        "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i"
-            + " join meeting m on m.partnership = i.partnership and m.body = i.body"
+        "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i force index (meeting_item_case)"
+            + " straight_join meeting m on m.partnership = i.partnership and m.body = i.body"
             + " and m.meeting = i.meeting where i.partnership = ? and i.case_id in ("
             + Sql.placeholders(caseIds)
             + ") order by m.starts_at",

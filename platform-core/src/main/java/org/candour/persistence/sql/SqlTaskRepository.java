@@ -310,9 +310,12 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     }
     Condition owned = condition.ownedBy(scope);
     List<Object> values = new ArrayList<>();
-    String any = SELECT + ofAnyOwner(partnership, scope, owned, values) + " limit ?";
+    String any = ofAnyOwner(partnership, scope, owned, values);
+    if (maximum == 0) {
+      return new Found(List.of(), (int) sql.countUpTo(any, values, COUNT_CAP + 1L));
+    }
     values.add(COUNT_CAP + 1);
-    List<Row> few = rows(any, values);
+    List<Row> few = rows(SELECT + any + " limit ?", values);
     if (few.size() <= COUNT_CAP) {
       return new Found(withCases(partnership, few, order, maximum), few.size());
     }

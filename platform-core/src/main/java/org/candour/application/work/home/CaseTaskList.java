@@ -16,7 +16,6 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.application.common.store.notes.OwnTaskItem;
 import org.candour.application.work.worklist.OwnWork;
-import org.candour.application.work.worklist.TaskQuery;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
@@ -60,7 +59,7 @@ public record CaseTaskList(CaseView view, List<Row> rows) {
     }
     ReturnApprovalTasks returns =
         ReturnApprovalTasks.of(
-            TaskQuery.of(request),
+            request,
             mayAwaitApproval(opened, view) ? ReturnService.pendingApprovals(request) : List.of());
     Stream<ListedTask> others =
         Stream.of(

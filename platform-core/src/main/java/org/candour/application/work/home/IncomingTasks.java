@@ -44,6 +44,9 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
 
   /** Returns the tasks in these lists that belong to a case. */
   static Stream<ListedTask> inCases(RequestContext request, Set<HomeList> lists) {
+    if (lists.isEmpty()) {
+      return Stream.empty();
+    }
     IncomingTasks incoming =
         new IncomingTasks(request, new WorkListQueries(request).owingScope(), lists);
     return Stream.concat(

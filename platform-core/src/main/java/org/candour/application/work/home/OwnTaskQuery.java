@@ -43,7 +43,7 @@ final class OwnTaskQuery {
     inCases = new TaskQuery(request, home.to());
     returns =
         ReturnApprovalTasks.of(
-            inCases,
+            request,
             home.withRows().contains(HomeList.RETURN_APPROVALS)
                 ? ReturnService.pendingApprovals(request)
                 : List.of());

@@ -7,6 +7,7 @@ import org.candour.application.cases.returns.PendingReturnApproval;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.RequestContext;
 import org.candour.application.work.home.ListedTask.Kind;
 import org.candour.application.work.home.ListedTask.Timing;
 import org.candour.application.work.worklist.TaskQuery;
@@ -21,11 +22,11 @@ import org.candour.engine.tasks.Task;
  */
 record ReturnApprovalTasks(
     Caller caller, List<PendingReturnApproval> pending, List<ListRows.OpenTask> owed) {
-  static ReturnApprovalTasks of(TaskQuery tasks, List<PendingReturnApproval> pending) {
+  static ReturnApprovalTasks of(RequestContext request, List<PendingReturnApproval> pending) {
     return new ReturnApprovalTasks(
-        tasks.request().caller(),
+        request.caller(),
         pending,
-        pending.isEmpty() ? List.of() : tasks.ofKinds(Task.Kind.RETURN));
+        pending.isEmpty() ? List.of() : TaskQuery.of(request).ofKinds(Task.Kind.RETURN));
   }
 
   /** Returns those that take the place of no other task. */
