@@ -66,6 +66,10 @@ public record CaseSummary(
     return actions().filter(ActionSummary::isOpen).flatMap(action -> action.dates().stream());
   }
 
+  public boolean hasOpenActions() {
+    return actions().anyMatch(ActionSummary::isOpen);
+  }
+
   /** Whether nothing is outstanding, so that only a new entry can change what is counted. */
   public boolean isSettled() {
     return expires.isEmpty() && reviews.stream().allMatch(ReviewSummary::isSettled);

@@ -30,7 +30,7 @@ public record SqlBoardFiguresRepository(Sql sql) implements BoardFiguresReposito
         ProjectionJson.write(blocks));
   }
 
-  /** Call it in each transaction that changes a settled case, a finding or imported history. */
+  /** Call it in each transaction that changes an inactive case, a finding or imported history. */
   void invalidate(PartnershipId partnership) {
     sql.update(
         "insert into board_figures (partnership, revision) values (?, 1) on duplicate key update revision = revision + 1",

@@ -69,7 +69,7 @@ public record BoardOverviewService(QueryRunner queries) {
                       tx,
                       new PartnershipData(partnership, tx, queries.cache(), now),
                       now);
-              return new StoredFigures(records).current(records.countedUnsettled());
+              return new StoredFigures(records).current(records.countedActive());
             });
   }
 

@@ -63,7 +63,7 @@ record BoardPaper(RequestContext request) {
 
   /** Returns the position today and the last 12 months, for the screen or to be circulated. */
   List<PaperBlock> current(boolean circulated) {
-    return drafter(ReviewSummaryQuery::readUnsettled).forBoard(circulated);
+    return drafter(ReviewSummaryQuery::readActive).forBoard(circulated);
   }
 
   private List<PaperBlock> ofYear(ReportPeriod year, boolean whole) {

@@ -31,7 +31,7 @@ import org.candour.engine.summary.ReviewSummary;
 /**
  * Drafts the blocks of a board paper.
  *
- * @param summaries at least the records in which anything is outstanding
+ * @param summaries at least the records that are active or late
  * @param blind whether outcomes must be hidden, because the reader is auditing a blind sample
  */
 public record PaperDrafter(RequestContext request, ReviewSummaries summaries, boolean blind) {

@@ -18,20 +18,20 @@ import org.candour.domain.time.ReportPeriod;
  */
 record StoredFigures(SummaryProjector records) {
 
-  /** Returns today's figures, given the cases in which anything is outstanding. */
-  List<PaperBlock> current(ReviewSummaries unsettled) {
-    Framework framework = records.data().history().on(unsettled.day()).orElse(null);
+  /** Returns today's figures, given the cases that are active or late. */
+  List<PaperBlock> current(ReviewSummaries active) {
+    Framework framework = records.data().history().on(active.day()).orElse(null);
     if (framework == null) {
       return List.of();
     }
     BoardFiguresRepository repository = records.tx().repository(BoardFiguresRepository.class);
-    ReportPeriod period = ReportPeriod.yearTo(unsettled.day());
+    ReportPeriod period = ReportPeriod.yearTo(active.day());
     // The revision is read before the records, so that a change in between is counted next time.
     BoardFiguresRepository.Counted stored =
         repository
             .find(records.partnership())
             .orElse(new BoardFiguresRepository.Counted(0, "", List.of()));
-    String basis = basis(stored.revision(), framework, Figures.of(framework, unsettled, period));
+    String basis = basis(stored.revision(), framework, Figures.of(framework, active, period));
     List<BoardFiguresRepository.Block> blocks = stored.blocks();
     if (!basis.equals(stored.basis())) {
       blocks =
@@ -56,20 +56,20 @@ record StoredFigures(SummaryProjector records) {
    * Most entries in an open case change no figure, so those cases are compared by their own
    * figures.
    */
-  private String basis(long revision, Framework framework, Figures unsettled) {
+  private String basis(long revision, Framework framework, Figures active) {
     Register register = framework.register();
     List<Object> inputs =
         List.of(
             revision,
-            unsettled.day(),
+            active.day(),
             framework.version(),
             records.data().calendar().toString(),
             register.agencies().stream()
                 .map(agency -> agency.id() + agency.parent())
                 .sorted()
                 .toList(),
-            unsettled.reviews().stream().map(review -> review.subject() + review.review()).toList(),
-            asStored(new PaperFigures(register, unsettled, Optional.empty())));
+            active.reviews().stream().map(review -> review.subject() + review.review()).toList(),
+            asStored(new PaperFigures(register, active, Optional.empty())));
     return UUID.nameUUIDFromBytes(inputs.toString().getBytes(StandardCharsets.UTF_8)).toString();
   }
 

@@ -36,6 +36,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.LazyList;
 
 /**
  * Imported history. The business unit imports and removes it, and the scrutineer can also read it.
@@ -67,18 +68,23 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         });
   }
 
-  private static HistoryTarget target(RequestContext request, HistoryContents contents) {
+  private HistoryTarget target(RequestContext request, HistoryContents contents) {
     AccessScope scope =
         new AccessScope(request.person(), true, Set.of(), LondonTime.dayOf(request.now()));
-    List<PastReview> stored = repository(request).all(request.partnership());
-    VisibleHistory history = new VisibleHistory(request);
-    List<PastReview> visible = history.among(stored).stream().map(history::worded).toList();
+    List<PastReview> visible =
+        contents == HistoryContents.REVIEWS ? List.of() : new VisibleHistory(request).all();
+    TenantUser user = request.caller().user();
     List<CaseRow> cases = request.tx().cases().accessibleTo(request.partnership(), scope);
     return new HistoryTarget(
         contents,
         HistoryNames.of(request),
         NamedOwners.of(request),
-        stored,
+        repository(request).references(request.partnership()),
+        new LazyList<>(
+            () ->
+                queries
+                    .read(user, later -> repository(later).all(later.partnership()))
+                    .orElse(List.of())),
         contents == HistoryContents.ACTIONS
             ? PlanHolders.of(visible, cases, LondonTime.dayOf(request.now()))
             : visible,

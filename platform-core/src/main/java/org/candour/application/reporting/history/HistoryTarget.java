@@ -17,7 +17,8 @@ import org.candour.domain.time.LondonTime;
 /**
  * A partnership's history as the target of an import.
  *
- * @param stored the past reviews that it already has
+ * @param references those of the past reviews that it already has
+ * @param stored those reviews, which are read on first use
  * @param holders what the caller can add items to
  * @param cases the references of its live cases
  */
@@ -25,6 +26,7 @@ record HistoryTarget(
     HistoryContents contents,
     HistoryNames names,
     NamedOwners owners,
+    List<String> references,
     List<PastReview> stored,
     List<PastReview> holders,
     Set<String> cases,

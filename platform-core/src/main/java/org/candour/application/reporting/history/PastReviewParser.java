@@ -38,6 +38,7 @@ final class PastReviewParser {
   private final HistoryNames names;
   private final Map<String, PastReview> stored = new HashMap<>();
   private final Map<String, String> seenAt = new HashMap<>();
+  private final Set<String> references;
   private final Set<String> cases;
   private final boolean replaces;
 
@@ -47,9 +48,18 @@ final class PastReviewParser {
     this.columns = target.historyColumns();
     this.names = target.names();
     this.cases = target.cases().stream().map(HistoryTarget::key).collect(Collectors.toSet());
-    target.stored().stream()
-        .filter(review -> review.state() != PastReview.State.PLAN_ONLY)
-        .forEach(review -> stored.put(HistoryTarget.key(review.reference()), review));
+    this.references =
+        target.references().stream().map(HistoryTarget::key).collect(Collectors.toSet());
+  }
+
+  /** A file of new reviews does not need the history to be read. */
+  private Optional<PastReview> stored(String key) {
+    if (stored.isEmpty() && references.contains(key)) {
+      target.stored().stream()
+          .filter(review -> review.state() != PastReview.State.PLAN_ONLY)
+          .forEach(review -> stored.put(HistoryTarget.key(review.reference()), review));
+    }
+    return Optional.ofNullable(stored.get(key));
   }
 
   Optional<HistoryChange> parse(HistoryCells cells) {
@@ -67,7 +77,7 @@ final class PastReviewParser {
     if (seenAt.containsKey(key)) {
       return row.reject("Its reference is the same as in " + seenAt.get(key) + ".");
     }
-    Optional<PastReview> before = Optional.ofNullable(stored.get(key));
+    Optional<PastReview> before = stored(key);
     if (before.flatMap(PastReview::continuedIn).isPresent()) {
       return row.reject("This review is now a case, so it is updated there.");
     }

@@ -78,9 +78,9 @@ public record ReviewSummaryQuery(RequestContext request) {
             projector().unsettled(), history().activeWithoutItems(request.partnership(), since));
   }
 
-  /** Returns the cases in which anything is outstanding, without imported history. */
-  public ReviewSummaries readUnsettled() {
-    return read(projector().unsettled(), List.of());
+  /** Returns the cases that are active or late, without imported history. */
+  public ReviewSummaries readActive() {
+    return read(projector().active(), List.of());
   }
 
   /** Returns the ids of the cases that are closed to the caller. */

@@ -43,14 +43,21 @@ public record SummaryProjector(
         since(first), tx.repository(HistoryRepository.class).activeSince(partnership, first));
   }
 
-  /** Returns the cases in which anything is outstanding, for no reader. */
-  public ReviewSummaries countedUnsettled() {
-    return toCount(unsettled(), List.of());
+  /** Returns the cases that are active or late, for no reader. */
+  public ReviewSummaries countedActive() {
+    return toCount(active(), List.of());
+  }
+
+  Map<String, CaseSummary> active() {
+    return unsettled(repository().possiblyActive(partnership, now));
   }
 
   Map<String, CaseSummary> unsettled() {
-    Map<String, CaseSummary> cases =
-        current(repository().unsettled(partnership), summary -> !summary.hasExpired(now));
+    return unsettled(repository().unsettled(partnership));
+  }
+
+  private Map<String, CaseSummary> unsettled(List<SummaryRepository.CaseAndSummary> found) {
+    Map<String, CaseSummary> cases = current(found, summary -> !summary.hasExpired(now));
     cases.values().removeIf(CaseSummary::isSettled);
     return cases;
   }

@@ -16,6 +16,9 @@ public interface HistoryRepository {
   /** Returns every review, latest received first. */
   List<PastReview> all(PartnershipId partnership);
 
+  /** Returns the reference of every review. */
+  List<String> references(PartnershipId partnership);
+
   /** Like {@link #all}, but without titles, wording, notes or sources, for counting. */
   List<PastReview> withoutText(PartnershipId partnership);
 

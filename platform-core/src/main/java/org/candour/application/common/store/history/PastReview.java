@@ -92,6 +92,28 @@ public record PastReview(
     return state == State.UNFINISHED && continuedIn.isEmpty();
   }
 
+  /** Returns the last day that a figure can count it in; empty while any of its work may go on. */
+  public Optional<LocalDate> countedUntil() {
+    if (state == State.UNFINISHED
+        || items.stream()
+            .anyMatch(item -> item.progress().status().isOpen() || item.tracked().isPresent())) {
+      return Optional.empty();
+    }
+    return Stream.concat(
+            Stream.of(
+                Optional.of(dates.received()),
+                dates.decided(),
+                dates.reported(),
+                dates.signedOff(),
+                dates.published(),
+                dates.ended()),
+            items.stream()
+                .map(PastItem::progress)
+                .flatMap(made -> Stream.of(made.due(), made.done(), made.checked())))
+        .flatMap(Optional::stream)
+        .max(Comparator.naturalOrder());
+  }
+
   public PastReview continuedBy(LiveCase live) {
     return new PastReview(
         id,
