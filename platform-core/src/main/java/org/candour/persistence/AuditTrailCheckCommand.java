@@ -48,10 +48,7 @@ public final class AuditTrailCheckCommand {
       connection.setReadOnly(true);
       Sql sql = new Sql(connection);
       List<String> all =
-          sql.query(
-              "select partnership from partnership order by partnership",
-              row -> row.getString(1),
-              List.of());
+          sql.strings("select partnership from partnership order by partnership", List.of());
       List<String> wanted = partnerships.isEmpty() ? all : List.of(partnerships.split(",", -1));
       if (wanted.isEmpty()) {
         to.println("This database has no partnerships, so there was nothing to verify.");

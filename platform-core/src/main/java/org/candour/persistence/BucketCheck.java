@@ -73,14 +73,12 @@ public final class BucketCheck {
                 Optional.ofNullable(row.getBytes(3))
                     .map(SqlAttachmentIntegrityCheck::recordedHash)
                     .filter(hash -> !hash.isEmpty())),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   /** Lists the files of all partnerships. */
   public static List<BucketFile> listAll(Sql sql) {
-    return sql
-        .query("select partnership from partnership order by 1", row -> row.getString(1), List.of())
-        .stream()
+    return sql.strings("select partnership from partnership order by 1", List.of()).stream()
         .flatMap(partnership -> list(sql, new PartnershipId(partnership)).stream())
         .toList();
   }

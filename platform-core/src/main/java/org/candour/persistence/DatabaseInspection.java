@@ -46,11 +46,10 @@ public record DatabaseInspection(Connection connection) {
 
   public int schemaVersion() {
     return sql()
-        .query(
+        .queryOne(
             "select max(cast(version as unsigned)) from flyway_schema_history where success",
             row -> row.getInt(1),
-            List.of())
-        .get(0);
+            List.of());
   }
 
   /** Returns the user's global and database-wide privileges, of which it should have none. */

@@ -27,15 +27,15 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
             + " values(telephone), covered_by = values(covered_by), covered_from ="
             + " values(covered_from), covered_until = values(covered_until),"
             + " account = values(account)",
-        partnership.value(),
-        person.person().value(),
+        partnership,
+        person.person(),
         person.name(),
-        person.address().orElse(null),
-        person.telephone().orElse(null),
-        person.cover().map(coverPeriod -> coverPeriod.by().value()).orElse(null),
-        person.cover().map(CoverPeriod::from).orElse(null),
-        person.cover().map(CoverPeriod::until).orElse(null),
-        person.account().map(PersonId::value).orElse(null));
+        person.address(),
+        person.telephone(),
+        person.cover().map(coverPeriod -> coverPeriod.by().value()),
+        person.cover().map(CoverPeriod::from),
+        person.cover().map(CoverPeriod::until),
+        person.account());
   }
 
   @Override
@@ -44,7 +44,7 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
         "select person, name, address, telephone, covered_by, covered_from, covered_until,"
             + " account from person where partnership = ? order by person",
         JpaAppointmentRepository::person,
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   private static PersonRow person(ResultSet row) throws SQLException {
@@ -85,15 +85,14 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
 
   @Override
   public boolean change(PartnershipId partnership, AppointmentRow appointment) {
-    return sql.update(
-            "update appointment set valid_until = ?, left_at = ?, withdrawn = ?"
-                + " where partnership = ? and id = ?",
-            appointment.until().orElse(null),
-            appointment.left().map(SqlTimestamps::forStorage).orElse(null),
-            appointment.withdrawn(),
-            partnership.value(),
-            appointment.id())
-        > 0;
+    return sql.changes(
+        "update appointment set valid_until = ?, left_at = ?, withdrawn = ?"
+            + " where partnership = ? and id = ?",
+        appointment.until(),
+        appointment.left().map(SqlTimestamps::forStorage),
+        appointment.withdrawn(),
+        partnership,
+        appointment.id());
   }
 
   @Override
@@ -101,7 +100,7 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
     return sql.queryMap(
         "select person, account from person where partnership = ? and account is not null",
         row -> Map.entry(new PersonId(row.getString(1)), new PersonId(row.getString(2))),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
@@ -110,7 +109,7 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
         "select partnership from appointment where person = ? and withdrawn = false"
             + " union select partnership from person where account = ? order by partnership",
         row -> new PartnershipId(row.getString(1)),
-        List.of(account.value(), account.value()));
+        List.of(account, account));
   }
 
   @Override

@@ -98,9 +98,9 @@ record JpaDraftRepository(JpaRowAccess rows, Sql sql) implements DraftRepository
     return sql.update(
         "delete from draft_revision where partnership = ? and written_at < ? and draft in"
             + " (select id from draft where partnership = ? and state = 'published')",
-        partnership.value(),
+        partnership,
         SqlTimestamps.forComparison(before),
-        partnership.value());
+        partnership);
   }
 
   @Override

@@ -71,7 +71,7 @@ record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Partnersh
         "select everybody_until from partnership where partnership = ? and everybody_until is"
             + " not null",
         row -> row.getTimestamp(1).toInstant(),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
@@ -84,11 +84,7 @@ record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Partnersh
                 + " (select max(number) from closing where partnership = ?)",
             row -> new Newest(row.getInt(1), row.getInt(2), row.getLong(3), row.getInt(4)),
             List.of(
-                partnership.value(),
-                partnership.value(),
-                partnership.value(),
-                Ids.ofPartnership(partnership),
-                partnership.value()))
+                partnership, partnership, partnership, Ids.ofPartnership(partnership), partnership))
         .stream()
         .filter(newest -> newest.framework() > 0)
         .findFirst();

@@ -3,13 +3,11 @@ package org.candour.persistence;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.candour.application.common.store.AccessLogRow;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.ReadKind;
@@ -46,16 +44,12 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
         "select person, refused_at, operation, subject, rule_ids from refusal where partnership = ?"
             + " order by id desc limit ? offset ?",
         JpaRequestRepository::refusal,
-        List.of(partnership.value(), maximum, newer));
+        List.of(partnership, maximum, newer));
   }
 
   @Override
   public long countUnchained(PartnershipId partnership) {
-    return sql.query(
-            "select count(*) from refusal where partnership = ?",
-            row -> row.getLong(1),
-            List.of(partnership.value()))
-        .get(0);
+    return sql.number("select count(*) from refusal where partnership = ?", List.of(partnership));
   }
 
   /** Maps a refusal row. Rule ids are stored one per line. */
@@ -95,13 +89,11 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
 
   private Set<String> logged(PartnershipId partnership, List<AccessLogRow> reads) {
     return Set.copyOf(
-        sql.query(
+        sql.strings(
             "select id from reading force index (primary) where partnership = ? and id in ("
-                + String.join(", ", Collections.nCopies(reads.size(), "?"))
+                + Sql.placeholders(reads)
                 + ")",
-            row -> row.getString(1),
-            Stream.concat(Stream.of(partnership.value()), reads.stream().map(AccessLogRow::id))
-                .toList()));
+            List.of(partnership, reads.stream().map(AccessLogRow::id).toList())));
   }
 
   @Override
@@ -110,16 +102,14 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
         "select * from reading where partnership = ? and subject = ?"
             + " order by id desc limit ? offset ?",
         JpaRequestRepository::read,
-        List.of(partnership.value(), subject, PageOfCases.SIZE, (number - 1L) * PageOfCases.SIZE));
+        List.of(partnership, subject, PageOfCases.SIZE, (number - 1L) * PageOfCases.SIZE));
   }
 
   @Override
   public long countReads(PartnershipId partnership, String subject) {
-    return sql.query(
-            "select count(*) from reading where partnership = ? and subject = ?",
-            row -> row.getLong(1),
-            List.of(partnership.value(), subject))
-        .get(0);
+    return sql.number(
+        "select count(*) from reading where partnership = ? and subject = ?",
+        List.of(partnership, subject));
   }
 
   private static AccessLogRow read(ResultSet row) throws SQLException {

@@ -97,11 +97,10 @@ record RuntimeUserProvisioner(Connection owner, String address, String user, Str
 
   /** Returns the current user's global and database-wide privileges. */
   static List<String> broadGrants(Sql sql) {
-    return sql.query(
+    return sql.strings(
         "select privilege_type from information_schema.user_privileges"
             + " where privilege_type <> 'USAGE' union all select privilege_type"
             + " from information_schema.schema_privileges where table_schema = database()",
-        row -> row.getString(1),
         List.of());
   }
 

@@ -133,11 +133,9 @@ public final class Schema {
     try (Connection connection = FailoverDataSource.connect(address, user, password)) {
       Sql sql = new Sql(connection);
       boolean hasHistory =
-          !sql.query(
-                  "select 1 from information_schema.tables where table_schema = database() and table_name = 'flyway_schema_history'",
-                  row -> 1,
-                  List.of())
-              .isEmpty();
+          sql.exists(
+              "select 1 from information_schema.tables where table_schema = database() and table_name = 'flyway_schema_history'",
+              List.of());
       String outdated = "The database schema is older than this release." + MIGRATE;
       if (!hasHistory) {
         throw new IllegalStateException(outdated);

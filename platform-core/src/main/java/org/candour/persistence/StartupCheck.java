@@ -68,13 +68,12 @@ public final class StartupCheck {
    * a sandbox.
    */
   private Optional<String> checkNewestHead() {
-    return sql.query(
+    return sql.queryOne(
             "select max(h.made_at) from (select partnership, max(counter) as counter"
                 + " from signed_head group by partnership) n join signed_head h"
                 + " on h.partnership = n.partnership and h.counter = n.counter",
             row -> Optional.ofNullable(row.getTimestamp(1)),
             List.of())
-        .get(0)
         .map(newest -> newest.toInstant())
         .filter(newest -> newest.isAfter(now.plus(MAX_CLOCK_SKEW)))
         .map(

@@ -38,14 +38,12 @@ final class TimestampRoundTripCheck {
   }
 
   private static String written(Sql sql) {
-    return sql.query(
-            "select cast(? as char)", row -> row.getString(1), List.of(Timestamp.from(INSTANT)))
-        .get(0);
+    return sql.queryOne(
+        "select cast(? as char)", row -> row.getString(1), List.of(Timestamp.from(INSTANT)));
   }
 
   private static Instant read(Sql sql) {
-    return sql.query(
-            "select timestamp'" + COLUMN + "'", row -> row.getTimestamp(1).toInstant(), List.of())
-        .get(0);
+    return sql.queryOne(
+        "select timestamp'" + COLUMN + "'", row -> row.getTimestamp(1).toInstant(), List.of());
   }
 }

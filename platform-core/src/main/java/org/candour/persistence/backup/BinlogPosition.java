@@ -99,12 +99,7 @@ record BinlogPosition(Map<String, String> place) {
           List.of());
     } catch (SqlFailureException e) {
       // that needs the REPLICATION CLIENT privilege; any user may read the executed GTIDs
-      sql
-          .query(
-              "select replace(@@global.gtid_executed, '\\n', '')",
-              row -> row.getString(1),
-              List.of())
-          .stream()
+      sql.strings("select replace(@@global.gtid_executed, '\\n', '')", List.of()).stream()
           .filter(gtids -> !gtids.isEmpty())
           .forEach(gtids -> place.put("gtids", gtids));
     }

@@ -223,9 +223,7 @@ public final class DatabaseBackup {
    */
   private List<VerificationReport> check(Sql sql) {
     TreeHeadDirectory heads = new TreeHeadDirectory(folder.path().resolve(BackupFolder.HEADS));
-    return sql
-        .query("select partnership from partnership", row -> row.getString(1), List.of())
-        .stream()
+    return sql.strings("select partnership from partnership", List.of()).stream()
         .map(
             partnership -> AuditTrailCheckCommand.check(sql, new PartnershipId(partnership), heads))
         .filter(checked -> !checked.isIntact())

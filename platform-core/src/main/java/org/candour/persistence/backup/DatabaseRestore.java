@@ -203,7 +203,7 @@ public final class DatabaseRestore {
       check.problems().forEach(to::println);
       whole = check.problems().isEmpty();
       connection.setAutoCommit(true);
-      if (!trial && bucket.isPresent() && TableCatalogue.exists(sql, "attached_file")) {
+      if (!trial && bucket.isPresent() && sql.hasTable("attached_file")) {
         Optional.of(UnreferencedFiles.find(sql, bucket.get()))
             .filter(unreferenced -> !unreferenced.isEmpty())
             .map(UnreferencedFiles::describe)
@@ -256,9 +256,8 @@ public final class DatabaseRestore {
    */
   private List<String> tablesToDrop() throws ImportException {
     List<String> tables =
-        sql.query(
+        sql.strings(
             "select table_name from information_schema.tables where table_schema = database()",
-            row -> row.getString(1),
             List.of());
     if (tables.isEmpty()) {
       return tables;
@@ -271,7 +270,7 @@ public final class DatabaseRestore {
         tables.contains("restored") && new SqlRestoreRepository(sql).hasInterruptedRestore();
     List<String> partnershipNames =
         tables.contains("partnership")
-            ? sql.query("select distinct name from partnership", row -> row.getString(1), List.of())
+            ? sql.strings("select distinct name from partnership", List.of())
             : List.of();
     if (!cutOff && !partnershipNames.isEmpty()) {
       throw new ImportException(
@@ -375,8 +374,7 @@ public final class DatabaseRestore {
   private boolean verifyAuditTrails() throws ImportException, SQLException {
     TreeHeadDirectory heads = new TreeHeadDirectory(backup.path().resolve(BackupFolder.HEADS));
     Set<String> faulty = new TreeSet<>();
-    for (String partnership :
-        sql.query("select partnership from partnership", row -> row.getString(1), List.of())) {
+    for (String partnership : sql.strings("select partnership from partnership", List.of())) {
       VerificationReport checked =
           AuditTrailCheckCommand.check(sql, new PartnershipId(partnership), heads);
       if (!checked.isIntact()) {

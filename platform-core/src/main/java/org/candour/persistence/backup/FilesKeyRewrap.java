@@ -56,7 +56,7 @@ final class FilesKeyRewrap {
 
   private void column(
       String table, String column, BiFunction<Value, FileKeys, Optional<ByteString>> rewrap) {
-    if (!TableCatalogue.exists(sql, table)) {
+    if (!sql.hasTable(table)) {
       return; // an earlier release's schema
     }
     String update =
@@ -66,7 +66,7 @@ final class FilesKeyRewrap {
         Optional<ByteString> rewrapped =
             earlierKeys.stream().flatMap(key -> rewrap.apply(value, key).stream()).findFirst();
         rewrapped.ifPresent(
-            bytes -> sql.update(update, bytes.array(), value.partnership().value(), value.id()));
+            bytes -> sql.update(update, bytes, value.partnership().value(), value.id()));
         if (rewrapped.isPresent() || rewrap.apply(value, newKey).isPresent()) {
           readable++;
         } else {

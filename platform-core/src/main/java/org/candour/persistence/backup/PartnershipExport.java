@@ -198,11 +198,10 @@ public final class PartnershipExport {
 
   /** Returns the schema version, which lets another installation tell whether it is too old. */
   static int schemaVersion(Sql sql) {
-    return sql.query(
-            "select max(cast(version as unsigned)) from flyway_schema_history where success = 1",
-            row -> row.getInt(1),
-            List.of())
-        .get(0);
+    return sql.queryOne(
+        "select max(cast(version as unsigned)) from flyway_schema_history where success = 1",
+        row -> row.getInt(1),
+        List.of());
   }
 
   private void text(ZipOutputStream zip, String name, String text) throws IOException {
@@ -233,12 +232,10 @@ public final class PartnershipExport {
   /** The files of an unsent referral are not the partnership's to read. */
   private void findUnsentFiles() {
     Sql sql = new Sql(connection);
-    if (TableCatalogue.exists(sql, "referral_draft_file")) {
+    if (sql.hasTable("referral_draft_file")) {
       unsentFiles.addAll(
-          sql.query(
-              "select file from referral_draft_file where partnership = ?",
-              row -> row.getString(1),
-              List.of(partnership)));
+          sql.strings(
+              "select file from referral_draft_file where partnership = ?", List.of(partnership)));
     }
   }
 

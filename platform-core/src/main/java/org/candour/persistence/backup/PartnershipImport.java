@@ -126,11 +126,8 @@ public final class PartnershipImport {
       throw new ImportException("The archive does not identify its partnership.", e);
     }
     boolean open =
-        !sql.query(
-                "select partnership from partnership where partnership = ?",
-                row -> row.getString(1),
-                List.of(partnership))
-            .isEmpty();
+        sql.exists(
+            "select partnership from partnership where partnership = ?", List.of(partnership));
     if (open) {
       throw new ImportException(
           "The partnership “"
@@ -153,7 +150,7 @@ public final class PartnershipImport {
     for (Map.Entry<String, ByteString> key : keys.entrySet()) {
       sql.update(
           "update attached_file set sealed_key = ? where partnership = ? and id = ?",
-          FileKeyRewrapper.of(key.getKey(), key.getValue(), exportedKey, localKey).array(),
+          FileKeyRewrapper.of(key.getKey(), key.getValue(), exportedKey, localKey),
           partnership,
           key.getKey());
     }

@@ -53,15 +53,6 @@ record TableCatalogue(Map<String, List<Column>> columns) {
     return new TableCatalogue(parentsFirst(all, parents(sql)));
   }
 
-  static boolean exists(Sql sql, String table) {
-    return !sql.query(
-            "select 1 from information_schema.tables where table_schema = database()"
-                + " and table_name = ?",
-            row -> 1,
-            List.of(table))
-        .isEmpty();
-  }
-
   private static Map<String, List<Column>> columns(Sql sql) {
     Map<String, List<Column>> all = new TreeMap<>();
     sql.query(

@@ -9,12 +9,12 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.persistence.backup.TableCatalogue.Column;
+import org.candour.persistence.sql.Sql;
 
 /** Streams a table's rows to and from JSON lines, so no table has to fit in memory. */
 record TableRowStreamer(Connection connection, String table, List<Column> columns) {
@@ -68,7 +68,7 @@ record TableRowStreamer(Connection connection, String table, List<Column> column
 
   /** Opens a batch inserter for the table. */
   BatchInserter inserter() throws SQLException {
-    String places = String.join(", ", Collections.nCopies(columns.size(), "?"));
+    String places = Sql.placeholders(columns);
     return new BatchInserter(
         connection.prepareStatement(
             "insert into `" + table + "` (" + names() + ") values (" + places + ")"),

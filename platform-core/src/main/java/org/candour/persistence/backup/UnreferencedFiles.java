@@ -39,7 +39,7 @@ public final class UnreferencedFiles {
           storage.bucket().orElseThrow(() -> new ImportException("Set candour.files.store."));
       Sql sql = new Sql(connection);
       if (new SqlRestoreRepository(sql).hasInterruptedRestore()
-          || sql.query("select 1 from partnership limit 1", row -> 1, List.of()).isEmpty()) {
+          || !sql.exists("select 1 from partnership limit 1", List.of())) {
         throw new ImportException("The database is empty or only partly restored.");
       }
       Map<StoredFile, Integer> files = find(sql, bucket);

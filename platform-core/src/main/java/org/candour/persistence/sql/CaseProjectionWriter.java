@@ -51,15 +51,15 @@ record CaseProjectionWriter(Sql sql) {
             + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, tag, ?, ?, ?, ?, ?, ?, "
             + WRITTEN_WHOLE
             + ")",
-        partnership.value(),
+        partnership,
         row.id(),
         row.reference(),
         SqlTimestamps.forStorage(row.openedAt()),
         row.kind(),
         row.status(),
-        row.nextDueAt().map(SqlTimestamps::forStorage).orElse(null),
+        row.nextDueAt().map(SqlTimestamps::forStorage),
         SqlTimestamps.forStorage(row.updatedAt()),
-        row.tag().array(),
+        row.tag(),
         row.calendar(),
         row.about().serialise(),
         digests.access(),
@@ -67,7 +67,7 @@ record CaseProjectionWriter(Sql sql) {
         digests.reviews(),
         digests.tasks(),
         ProjectionJson.write(projection.listing()),
-        projection.listing().expires().map(SqlTimestamps::forComparison).orElse(null));
+        projection.listing().expires().map(SqlTimestamps::forComparison));
     new SqlCasePartyRepository(sql).add(partnership, row.id(), projection.access());
     new SqlDueDateRepository(sql).add(partnership, row.id(), projection.due());
     new SqlProgressRepository(sql).upsert(partnership, row, projection.progress().reviews());
@@ -89,14 +89,14 @@ record CaseProjectionWriter(Sql sql) {
             digests.tasks(),
             row.kind(),
             row.status(),
-            row.nextDueAt().map(SqlTimestamps::forStorage).orElse(null),
+            row.nextDueAt().map(SqlTimestamps::forStorage),
             SqlTimestamps.forStorage(row.updatedAt()),
-            row.tag().array(),
+            row.tag(),
             row.calendar(),
             row.about().serialise(),
             ProjectionJson.write(projection.listing()),
-            projection.listing().expires().map(SqlTimestamps::forComparison).orElse(null),
-            partnership.value(),
+            projection.listing().expires().map(SqlTimestamps::forComparison),
+            partnership,
             row.id());
     if ((changed & ACCESS) != 0) {
       new SqlCasePartyRepository(sql).derive(partnership, row.id(), projection.access());

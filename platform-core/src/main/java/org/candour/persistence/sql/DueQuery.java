@@ -68,7 +68,7 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String rows =
         "select 1 from due force index (due_owes) where partnership = ?" + ownerCondition(values);
-    return sql.query(rows + " limit 1 offset " + FEW_ROWS, row -> true, values).isEmpty();
+    return !sql.exists(rows + " limit 1 offset " + FEW_ROWS, values);
   }
 
   Map<String, Instant> earliest(Sql sql, List<String> subjects) {
@@ -93,7 +93,7 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
       return 0;
     }
     List<Object> values = new ArrayList<>();
-    return sql.query(countSql(values), row -> row.getLong(1), values).get(0);
+    return sql.number(countSql(values), values);
   }
 
   /** Counts up to a limit, reading only the rows counted and those the user cannot access. */

@@ -117,16 +117,15 @@ public record ErasureTargets(Sql sql) {
         .forEach(statement -> sql.update(statement, parameters(statement, partnership, caseId)));
     sql.update(
         "delete from kept_form where partnership = ? and find_in_set(?, subjects)",
-        partnership.value(),
+        partnership,
         caseId);
   }
 
   int countPacks(PartnershipId partnership, String subject) {
-    return sql.query(
-            "select count(*) from pack_copy where" + AFFECTED_PACKS,
-            row -> row.getInt(1),
-            List.of(partnership.value(), partnership.value(), subject))
-        .get(0);
+    return sql.queryOne(
+        "select count(*) from pack_copy where" + AFFECTED_PACKS,
+        row -> row.getInt(1),
+        List.of(partnership, partnership, subject));
   }
 
   int deleteCopies(PartnershipId partnership, String subject) {
@@ -139,7 +138,7 @@ public record ErasureTargets(Sql sql) {
         sql.update(
             "update public_referral set email = null, fingerprint = null"
                 + " where partnership = ? and case_id = ? and fingerprint is not null",
-            partnership.value(),
+            partnership,
             subject);
     return reached + deletePackFiles(partnership, subject);
   }
@@ -155,15 +154,12 @@ public record ErasureTargets(Sql sql) {
             + " and id in (select file from pack_copy where"
             + AFFECTED_PACKS
             + ")",
-        partnership.value(),
-        partnership.value(),
-        partnership.value(),
+        partnership,
+        partnership,
+        partnership,
         subject);
     return sql.update(
-        "delete from pack_copy where" + AFFECTED_PACKS,
-        partnership.value(),
-        partnership.value(),
-        subject);
+        "delete from pack_copy where" + AFFECTED_PACKS, partnership, partnership, subject);
   }
 
   /**

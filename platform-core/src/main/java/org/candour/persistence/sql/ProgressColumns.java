@@ -1,12 +1,14 @@
 package org.candour.persistence.sql;
 
+import static org.candour.persistence.sql.Sql.code;
+import static org.candour.persistence.sql.Sql.constant;
+
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.common.store.CaseRow;
@@ -55,14 +57,6 @@ final class ProgressColumns {
 
   private ProgressColumns() {}
 
-  static String code(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
-  }
-
-  static <E extends Enum<E>> E constant(Class<E> type, String code) {
-    return Enum.valueOf(type, code.toUpperCase(Locale.ROOT));
-  }
-
   static List<@Nullable Object> values(
       PartnershipId partnership, CaseRow inCase, ReviewProgressRow row) {
     Optional<ClockSnapshot> clock = row.clock();
@@ -83,7 +77,7 @@ final class ProgressColumns {
         clock.map(ClockSnapshot::caption).orElse(null),
         clock.map(ClockSnapshot::start).orElse(null),
         clock.map(ClockSnapshot::dueBefore).map(SqlTimestamps::forStorage).orElse(null),
-        clock.map(ClockSnapshot::unit).map(ProgressColumns::code).orElse(null),
+        clock.map(ClockSnapshot::unit).map(Sql::code).orElse(null),
         clock.map(ClockSnapshot::length).orElse(null),
         clock.map(ClockSnapshot::target).orElse(null),
         clock.map(ClockSnapshot::countsClosures).orElse(null),
@@ -92,7 +86,7 @@ final class ProgressColumns {
         row.phaseName(),
         row.nationalDue().orElse(null),
         row.returnsOutside(),
-        row.delay().map(Delay::kind).map(ProgressColumns::code).orElse(null),
+        row.delay().map(Delay::kind).map(Sql::code).orElse(null),
         row.delay().map(Delay::since).orElse(null),
         row.delay().flatMap(Delay::reviewBy).orElse(null));
   }

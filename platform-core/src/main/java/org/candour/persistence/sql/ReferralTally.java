@@ -19,11 +19,10 @@ record ReferralTally(Sql sql, PartnershipId partnership) {
   /** Replaces what a case adds. The caller has just written its summary, and so holds its lock. */
   void update(String caseId, CaseSummary summary) {
     String before =
-        sql.query(
-                "select tallied from case_summary where partnership = ? and subject = ? for update",
-                row -> row.getString(1),
-                List.of(partnership.value(), caseId))
-            .get(0);
+        sql.queryOne(
+            "select tallied from case_summary where partnership = ? and subject = ? for update",
+            row -> row.getString(1),
+            List.of(partnership, caseId));
     String after = marks(summary).sorted().collect(Collectors.joining(","));
     if (!after.equals(before)) {
       add(before, -1);
@@ -31,7 +30,7 @@ record ReferralTally(Sql sql, PartnershipId partnership) {
       sql.update(
           "update case_summary set tallied = ? where partnership = ? and subject = ?",
           after,
-          partnership.value(),
+          partnership,
           caseId);
     }
   }
@@ -58,8 +57,8 @@ record ReferralTally(Sql sql, PartnershipId partnership) {
             .filter(mark -> !mark.isEmpty())
             .map(
                 mark ->
-                    List.<Object>of(
-                        partnership.value(),
+                    List.of(
+                        partnership,
                         YearMonth.parse(mark.substring(0, mark.length() - 1)).atDay(1),
                         mark.endsWith(ON_TIME) ? amount : 0,
                         mark.endsWith(LATE) ? amount : 0))
@@ -68,10 +67,9 @@ record ReferralTally(Sql sql, PartnershipId partnership) {
   }
 
   SummaryRepository.Timeliness between(YearMonth first, YearMonth last) {
-    return sql.query(
-            "select sum(on_time), sum(late) from referral_tally where partnership = ? and month between ? and ?",
-            row -> new SummaryRepository.Timeliness(row.getInt(1), row.getInt(2)),
-            List.of(partnership.value(), first.atDay(1), last.atDay(1)))
-        .get(0);
+    return sql.queryOne(
+        "select sum(on_time), sum(late) from referral_tally where partnership = ? and month between ? and ?",
+        row -> new SummaryRepository.Timeliness(row.getInt(1), row.getInt(2)),
+        List.of(partnership, first.atDay(1), last.atDay(1)));
   }
 }

@@ -10,16 +10,23 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.candour.application.work.search.Batches;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.SqlTimestamps;
+import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A thin JDBC helper on the transaction's connection. Used for case rows, which every request reads
  * or writes, and for what JPA cannot express.
+ *
+ * <p>A parameter may be an id, a {@link ByteString} or an {@link Optional}. A collection fills one
+ * placeholder for each of its elements.
  */
 public record Sql(Connection connection) {
   /** The maximum rows per statement, because a statement takes at most 65,535 parameters. */
@@ -50,6 +57,36 @@ public record Sql(Connection connection) {
     return query(sql, reader, values).stream().findFirst();
   }
 
+  /** Runs a query that always returns a row, such as an aggregate. */
+  public <T> T queryOne(String sql, RowMapper<T> reader, List<? extends @Nullable Object> values) {
+    return query(sql, reader, values).get(0);
+  }
+
+  public long number(String sql, List<? extends @Nullable Object> values) {
+    return queryOne(sql, row -> row.getLong(1), values);
+  }
+
+  public List<String> strings(String sql, List<? extends @Nullable Object> values) {
+    return query(sql, row -> row.getString(1), values);
+  }
+
+  public boolean exists(String sql, List<? extends @Nullable Object> values) {
+    return !query(sql, row -> true, values).isEmpty();
+  }
+
+  public boolean hasTable(String table) {
+    return exists(
+        "select 1 from information_schema.tables where table_schema = database() and table_name = ?",
+        List.of(table));
+  }
+
+  boolean hasColumn(String table, String column) {
+    return exists(
+        "select 1 from information_schema.columns where table_schema = database()"
+            + " and table_name = ? and column_name = ?",
+        List.of(table, column));
+  }
+
   /** Returns the rows as a map. Their keys must differ. */
   public <K, V> Map<K, V> queryMap(
       String sql, RowMapper<Map.Entry<K, V>> reader, List<? extends @Nullable Object> values) {
@@ -64,11 +101,7 @@ public record Sql(Connection connection) {
    * @param from the FROM and WHERE clauses
    */
   long countUpTo(String from, List<Object> values, long maximum) {
-    return query(
-            "select 1" + from + " limit ?",
-            row -> true,
-            Stream.concat(values.stream(), Stream.of(maximum)).toList())
-        .size();
+    return query("select 1" + from + " limit ?", row -> true, List.of(values, maximum)).size();
   }
 
   /** Returns the number of rows matched, including those left unchanged. */
@@ -78,6 +111,15 @@ public record Sql(Connection connection) {
     } catch (SQLException e) {
       throw new SqlFailureException(e);
     }
+  }
+
+  /** Runs an update, and returns whether it reached any row. */
+  public boolean changes(String sql, @Nullable Object... values) {
+    return update(sql, values) > 0;
+  }
+
+  void insert(String into, List<? extends List<? extends @Nullable Object>> rows) {
+    insert(into, rows, "");
   }
 
   /**
@@ -108,15 +150,19 @@ public record Sql(Connection connection) {
 
   /** Splits a list into batches that each fit one statement. */
   static <T> List<List<T>> batches(List<T> all) {
-    List<List<T>> parts = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += MAX_BATCH_ROWS) {
-      parts.add(all.subList(from, Math.min(all.size(), from + MAX_BATCH_ROWS)));
-    }
-    return parts;
+    return Batches.of(all, MAX_BATCH_ROWS);
+  }
+
+  static String code(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+
+  static <E extends Enum<E>> E constant(Class<E> type, String code) {
+    return Enum.valueOf(type, code.toUpperCase(Locale.ROOT));
   }
 
   /** Returns a comma-separated placeholder for each value. */
-  static String placeholders(Collection<?> values) {
+  public static String placeholders(Collection<?> values) {
     return String.join(", ", Collections.nCopies(values.size(), "?"));
   }
 
@@ -174,8 +220,28 @@ public record Sql(Connection connection) {
 
   private static void bind(PreparedStatement statement, List<? extends @Nullable Object> values)
       throws SQLException {
-    for (int i = 0; i < values.size(); i++) {
-      statement.setObject(i + 1, SqlTimestamps.forBinding(values.get(i)));
+    int index = 1;
+    for (Object value : values) {
+      if (value instanceof Collection<?> several) {
+        for (Object each : several) {
+          statement.setObject(index++, column(each));
+        }
+      } else {
+        statement.setObject(index++, column(value));
+      }
     }
+  }
+
+  private static @Nullable Object column(@Nullable Object value) {
+    if (value instanceof Optional<?> optional) {
+      return column(optional.orElse(null));
+    }
+    if (value instanceof PartnershipId partnership) {
+      return partnership.value();
+    }
+    if (value instanceof PersonId person) {
+      return person.value();
+    }
+    return value instanceof ByteString bytes ? bytes.array() : SqlTimestamps.forBinding(value);
   }
 }

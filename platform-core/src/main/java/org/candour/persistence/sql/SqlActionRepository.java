@@ -1,11 +1,12 @@
 package org.candour.persistence.sql;
 
+import static org.candour.persistence.sql.Sql.code;
+
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -42,16 +43,14 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   @Override
   public void replace(PartnershipId partnership, String caseId, List<ActionRow> rows) {
     sql.update(
-        "delete from case_action where partnership = ? and case_id = ?",
-        partnership.value(),
-        caseId);
+        "delete from case_action where partnership = ? and case_id = ?", partnership, caseId);
     sql.insert(
         "case_action (partnership, case_id, action, kind, agency, person, last_day, state, review, version, entries)",
         rows.stream()
             .map(
                 row ->
-                    List.<Object>of(
-                        partnership.value(),
+                    List.of(
+                        partnership,
                         caseId,
                         row.action(),
                         row.type(),
@@ -62,8 +61,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
                         row.source().map(ActionRow.Source::review).orElse(""),
                         row.source().map(ActionRow.Source::framework).orElse(0),
                         entries(row)))
-            .toList(),
-        "");
+            .toList());
   }
 
   private static String entries(ActionRow row) {
@@ -150,7 +148,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
         .allMatch(AsciiKeys::allValid)) {
       return "false";
     }
-    List<String> states = filter.states().stream().map(SqlActionRepository::code).toList();
+    List<String> states = filter.states().stream().map(Sql::code).toList();
     StringBuilder text = new StringBuilder(in("a.state", states, values));
     filter.agency().ifPresent(agency -> add(text, " and a.agency = ?", values, agency));
     filter.type().ifPresent(type -> add(text, " and a.kind = ?", values, type));
@@ -206,12 +204,8 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   private static String stateIs(Predicate<State> wanted) {
     return Stream.of(State.values())
         .filter(wanted)
-        .map(SqlActionRepository::code)
+        .map(Sql::code)
         .collect(Collectors.joining("', '", "state in ('", "')"));
-  }
-
-  private static String code(State state) {
-    return state.name().toLowerCase(Locale.ROOT);
   }
 
   private static ActionItem row(ResultSet row) throws SQLException {
@@ -227,7 +221,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
         row.getString("agency"),
         Optional.of(row.getString("person")).filter(id -> !id.isEmpty()).map(PersonId::new),
         row.getObject("last_day", java.time.LocalDate.class),
-        State.valueOf(row.getString("state").toUpperCase(Locale.ROOT)),
+        Sql.constant(State.class, row.getString("state")),
         source);
   }
 }

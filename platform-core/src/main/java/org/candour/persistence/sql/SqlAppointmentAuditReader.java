@@ -30,13 +30,13 @@ record SqlAppointmentAuditReader(Sql sql, PartnershipId partnership) {
             "select id, person, agency, kind, body, holding, valid_from, valid_until, left_at,"
                 + " withdrawn from appointment where partnership = ?",
             SqlAppointmentAuditReader::appointment,
-            List.of(partnership.value()))
+            List.of(partnership))
         .forEach(row -> listed.put(row.id(), row));
     List<StoredEntry> journal =
         sql.query(
             SqlAuditTrailSnapshot.ENTRIES + "subject = ? order by place",
             SqlAppointmentAuditReader::stored,
-            List.of(partnership.value(), Ids.ofPartnership(partnership)));
+            List.of(partnership, Ids.ofPartnership(partnership)));
     return new AuditTrailSnapshot.Appointed(
         describe(listed, listedAccounts()),
         journal.isEmpty()
@@ -58,21 +58,13 @@ record SqlAppointmentAuditReader(Sql sql, PartnershipId partnership) {
 
   /** The column is missing if the schema is still that of an earlier release. */
   private Map<PersonId, PersonId> listedAccounts() {
-    Map<PersonId, PersonId> accounts = new HashMap<>();
-    List<String> column =
-        sql.query(
-            "select column_name from information_schema.columns where table_schema = database()"
-                + " and table_name = 'person' and column_name = 'account'",
-            row -> row.getString(1),
-            List.of());
-    if (!column.isEmpty()) {
-      sql.query(
-              "select person, account from person where partnership = ? and account is not null",
-              row -> Map.entry(new PersonId(row.getString(1)), new PersonId(row.getString(2))),
-              List.of(partnership.value()))
-          .forEach(link -> accounts.put(link.getKey(), link.getValue()));
+    if (!sql.hasColumn("person", "account")) {
+      return Map.of();
     }
-    return accounts;
+    return sql.queryMap(
+        "select person, account from person where partnership = ? and account is not null",
+        row -> Map.entry(new PersonId(row.getString(1)), new PersonId(row.getString(2))),
+        List.of(partnership));
   }
 
   private static AppointmentRow appointment(ResultSet row) throws SQLException {

@@ -68,7 +68,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
                 + GIVEN_BACK
                 + ") order by e.subject, e.place",
             SqlAttachmentIntegrityCheck::row,
-            List.of(partnership.value()));
+            List.of(partnership));
     if (all.isEmpty()) {
       return record;
     }
@@ -87,12 +87,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
    * Returns whether the file tables exist. A database backed up before an upgrade may predate them.
    */
   public static boolean fileTablesExist(Sql sql) {
-    return !sql.query(
-            "select 1 from information_schema.tables where table_schema = database()"
-                + " and table_name = 'attached_file'",
-            row -> 1,
-            List.of())
-        .isEmpty();
+    return sql.hasTable("attached_file");
   }
 
   private static Attached row(ResultSet row) throws SQLException {
@@ -128,7 +123,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
       sql.query(
               "select content from file_piece where partnership = ? and file = ? and number = ?",
               row -> row.getBytes(1),
-              List.of(partnership.value(), attached.file(), number))
+              List.of(partnership, attached.file(), number))
           .forEach(sha256::update);
     }
     return HexFormat.of().formatHex(sha256.digest());

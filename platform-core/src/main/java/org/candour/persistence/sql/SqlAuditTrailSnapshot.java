@@ -58,10 +58,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
 
   private List<Counted> loadJournals() {
     Map<String, String> bodies = new HashMap<>();
-    sql.query(
-            "select distinct body from meeting where partnership = ?",
-            row -> row.getString(1),
-            List.of(partnershipId.value()))
+    sql.strings("select distinct body from meeting where partnership = ?", List.of(partnershipId))
         .forEach(body -> bodies.put(Ids.ofBody(body), body));
     return sql.query(
         "select s.id, s.kind, c.reference, coalesce(m.place, 0) from subject s"
@@ -77,7 +74,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
                     Optional.ofNullable(row.getString(3)),
                     Optional.ofNullable(bodies.get(row.getString(1)))),
                 row.getLong(4)),
-        List.of(partnershipId.value(), partnershipId.value()));
+        List.of(partnershipId, partnershipId));
   }
 
   @Override
@@ -102,7 +99,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
             + " on h.partnership = l.partnership and h.counter = l.counter"
             + " where l.partnership = ? and l.counter between ? and ? order by l.counter",
         SqlTreeHeadRepository::stamped,
-        List.of(partnershipId.value(), from, to));
+        List.of(partnershipId, from, to));
   }
 
   @Override
@@ -116,12 +113,12 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
                     MerkleLeaf.ofText(
                         MerkleLeaf.Kind.FRAMEWORK, row.getInt(1), ByteString.of(row.getBytes(2))),
                     ByteString.of(row.getBytes(3))),
-            List.of(partnershipId.value())));
+            List.of(partnershipId)));
     texts.addAll(
         sql.query(
             "select version, body from calendar where partnership = ? order by version",
             row -> calendar(row.getInt(1), ByteString.of(row.getBytes(2))),
-            List.of(partnershipId.value())));
+            List.of(partnershipId)));
     return texts;
   }
 
@@ -200,7 +197,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
             + " where l.partnership = ? and l.kind = 'journal' and l.id between ? and ?"
             + " order by l.id, l.counter",
         SqlTreeHeadRepository::stamped,
-        List.of(partnershipId.value(), first, last));
+        List.of(partnershipId, first, last));
   }
 
   @Override
@@ -208,7 +205,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
     return sql.query(
         ENTRIES + "subject = ? order by place",
         SqlAuditTrailSnapshot::row,
-        List.of(partnershipId.value(), subject));
+        List.of(partnershipId, subject));
   }
 
   private static AuditEntryRow row(ResultSet row) throws SQLException {
@@ -250,24 +247,16 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
 
   @Override
   public Map<Integer, Long> lastNumbers() {
-    Map<Integer, Long> numbers = new HashMap<>();
-    sql.query(
-            "select for_year, last_given from reference_counter where partnership = ?",
-            row -> Map.entry(row.getInt(1), row.getLong(2)),
-            List.of(partnershipId.value()))
-        .forEach(e -> numbers.put(e.getKey(), e.getValue()));
-    return numbers;
+    return sql.queryMap(
+        "select for_year, last_given from reference_counter where partnership = ?",
+        row -> Map.entry(row.getInt(1), row.getLong(2)),
+        List.of(partnershipId));
   }
 
   @Override
   public LongPredicate skippedNumbers(int year) {
     LongPredicate none = number -> false;
-    if (sql.query(
-            "select 1 from information_schema.tables where table_schema = database()"
-                + " and table_name = 'reference_gap'",
-            row -> 1,
-            List.of())
-        .isEmpty()) {
+    if (!sql.hasTable("reference_gap")) {
       return none; // an earlier release's schema
     }
     return sql
@@ -285,17 +274,11 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
 
   @Override
   public Set<String> references() {
-    boolean hasMatters =
-        !sql.query(
-                "select 1 from information_schema.columns where table_schema = database() and table_name = 'review_case' and column_name = 'matter'",
-                row -> 1,
-                List.of())
-            .isEmpty();
+    boolean hasMatters = sql.hasColumn("review_case", "matter");
     return new TreeSet<>(
-        sql.query(
+        sql.strings(
             "select reference from review_case where partnership = ?"
                 + (hasMatters ? " and not matter" : ""),
-            row -> row.getString(1),
-            List.of(partnershipId.value())));
+            List.of(partnershipId)));
   }
 }

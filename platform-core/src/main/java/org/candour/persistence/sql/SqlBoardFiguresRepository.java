@@ -17,7 +17,7 @@ public record SqlBoardFiguresRepository(Sql sql) implements BoardFiguresReposito
                 row.getLong(1),
                 row.getString(2),
                 List.of(ProjectionJson.read(row.getBytes(3), Block[].class))),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
@@ -25,7 +25,7 @@ public record SqlBoardFiguresRepository(Sql sql) implements BoardFiguresReposito
     sql.update(
         "insert into board_figures (partnership, basis, content) values (?, ?, ?)"
             + " on duplicate key update basis = values(basis), content = values(content)",
-        partnership.value(),
+        partnership,
         basis,
         ProjectionJson.write(blocks));
   }
@@ -34,6 +34,6 @@ public record SqlBoardFiguresRepository(Sql sql) implements BoardFiguresReposito
   void invalidate(PartnershipId partnership) {
     sql.update(
         "insert into board_figures (partnership, revision) values (?, 1) on duplicate key update revision = revision + 1",
-        partnership.value());
+        partnership);
   }
 }

@@ -22,11 +22,10 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
   @Override
   public boolean assignNumbers(PartnershipId partnership) {
     List<String> waiting =
-        sql.query(
+        sql.strings(
             "select id from review_case where partnership = ? and changed is null order by id"
                 + " limit ? for update skip locked",
-            row -> row.getString(1),
-            List.of(partnership.value(), BATCH_SIZE));
+            List.of(partnership, BATCH_SIZE));
     if (waiting.isEmpty()) {
       return false;
     }
@@ -34,19 +33,13 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
     sql.update(
         "insert into change_counter (partnership, last_given, began) values (?, ?, '')"
             + " on duplicate key update last_given = last_given + ?",
-        partnership.value(),
+        partnership,
         waiting.size(),
         waiting.size());
     long last =
-        sql.query(
-                "select last_given from change_counter where partnership = ? for update",
-                row -> row.getLong(1),
-                List.of(partnership.value()))
-            .get(0);
-    List<Object> values = new ArrayList<>(List.of(last - waiting.size()));
-    values.addAll(waiting);
-    values.add(partnership.value());
-    values.addAll(waiting);
+        sql.number(
+            "select last_given from change_counter where partnership = ? for update",
+            List.of(partnership));
     String ids = Sql.placeholders(waiting);
     sql.update(
         "update review_case set changed = ? + field(id, "
@@ -54,7 +47,10 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
             + ") where partnership = ? and id in ("
             + ids
             + ")",
-        values.toArray());
+        last - waiting.size(),
+        waiting,
+        partnership,
+        waiting);
     return waiting.size() == BATCH_SIZE;
   }
 
@@ -63,7 +59,7 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
     return sql.queryFirst(
             "select last_given, began from change_counter where partnership = ?",
             row -> new ChangedCases(List.of(), row.getLong(1), false, row.getString(2)),
-            List.of(partnership.value()))
+            List.of(partnership))
         .orElse(new ChangedCases(List.of(), 0, false, ""));
   }
 
@@ -94,7 +90,6 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
 
   @Override
   public void restart(PartnershipId partnership, String began) {
-    sql.update(
-        "update change_counter set began = ? where partnership = ?", began, partnership.value());
+    sql.update("update change_counter set began = ? where partnership = ?", began, partnership);
   }
 }

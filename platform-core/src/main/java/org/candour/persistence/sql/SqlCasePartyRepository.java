@@ -31,7 +31,7 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
     derive(partnership, caseId, projection);
     sql.update(
         "update review_case set derived = null where partnership = ? and id = ?",
-        partnership.value(),
+        partnership,
         caseId);
   }
 
@@ -133,8 +133,7 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
                   all.addAll(row);
                   return all;
                 })
-            .toList(),
-        "");
+            .toList());
   }
 
   /** A row from any of the three tables. */
@@ -155,13 +154,7 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
                 + " union all select 'waiting', person, asked_at from case_request"
                 + WHERE_CASE,
             SqlCasePartyRepository::line,
-            List.of(
-                partnership.value(),
-                caseId,
-                partnership.value(),
-                caseId,
-                partnership.value(),
-                caseId));
+            List.of(partnership, caseId, partnership, caseId, partnership, caseId));
     List<PartyRow> parties = new ArrayList<>();
     Set<PersonId> excluded = new LinkedHashSet<>();
     Map<PersonId, Instant> waiting = new LinkedHashMap<>();
@@ -181,10 +174,9 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
 
   @Override
   public List<String> casesExcluding(PartnershipId partnership, PersonId person) {
-    return sql.query(
+    return sql.strings(
         "select case_id from case_exclusion where partnership = ? and person = ? order by case_id",
-        row -> row.getString(1),
-        List.of(partnership.value(), person.value()));
+        List.of(partnership, person));
   }
 
   private static Line line(ResultSet row) throws SQLException {
@@ -216,11 +208,10 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
 
   @Override
   public List<String> casesWithoutParties(PartnershipId partnership, int maximum) {
-    return sql.query(
+    return sql.strings(
         "select c.id from review_case c where c.partnership = ? and not exists (select 1 from"
             + " case_party q where q.partnership = c.partnership and q.case_id = c.id"
             + " and q.party = ?) order by c.id limit ?",
-        row -> row.getString(1),
-        List.of(partnership.value(), CaseAccessProjection.READS, maximum));
+        List.of(partnership, CaseAccessProjection.READS, maximum));
   }
 }

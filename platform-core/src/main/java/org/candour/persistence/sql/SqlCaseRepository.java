@@ -36,7 +36,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
         "insert into reference_counter (partnership, for_year, last_given)"
             + " values (?, ?, last_insert_id(1))"
             + " on duplicate key update last_given = last_insert_id(last_given + 1)",
-        partnership.value(),
+        partnership,
         year);
   }
 
@@ -65,7 +65,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
                   + Sql.placeholders(batch)
                   + ") order by id",
               SqlCaseRepository::row,
-              Stream.concat(Stream.of(partnership.value()), batch.stream()).toList()));
+              List.of(partnership, batch)));
     }
     return rows;
   }
@@ -77,11 +77,9 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
 
   @Override
   public boolean any(PartnershipId partnership) {
-    return !sql.query(
-            "select id from review_case where partnership = ? and not matter limit 1",
-            row -> row.getString("id"),
-            List.of(partnership.value()))
-        .isEmpty();
+    return sql.exists(
+        "select id from review_case where partnership = ? and not matter limit 1",
+        List.of(partnership));
   }
 
   @Override
@@ -89,7 +87,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     return sql.queryFirst(
         "select id from review_case where partnership = ? and not matter order by id limit 1",
         row -> Ids.createdAt(row.getString("id")),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
@@ -98,7 +96,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
         "select * from review_case where partnership = ? and opened_at >= ? and opened_at < ?"
             + " and not matter order by id",
         SqlCaseRepository::row,
-        List.of(partnership.value(), SqlTimestamps.forStorage(from), SqlTimestamps.forStorage(to)));
+        List.of(partnership, SqlTimestamps.forStorage(from), SqlTimestamps.forStorage(to)));
   }
 
   @Override
@@ -107,7 +105,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
         "select * from review_case where partnership = ? and status = 'open' and id > ?"
             + " order by id limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), id, maximum));
+        List.of(partnership, id, maximum));
   }
 
   @Override
@@ -118,7 +116,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
         "select * from review_case where partnership = ? and status = 'open'"
             + " and (reckoned_by < ? or reckoned_by > ?) and id > ? order by id limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), calendar, calendar, id, maximum));
+        List.of(partnership, calendar, calendar, id, maximum));
   }
 
   @Override
@@ -126,7 +124,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     return sql.query(
         "select * from review_case where partnership = ? and about is null order by id limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), maximum));
+        List.of(partnership, maximum));
   }
 
   @Override
@@ -134,7 +132,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     sql.update(
         "update review_case set about = ? where partnership = ? and id = ?",
         subject.serialise(),
-        partnership.value(),
+        partnership,
         id);
   }
 
@@ -145,7 +143,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
             + " where partnership = ? and id = ?",
         held,
         erased,
-        partnership.value(),
+        partnership,
         id);
   }
 
@@ -200,22 +198,19 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     StringBuilder conditions = new StringBuilder();
     words.forEach(word -> conditions.append(" and ").append(TextMatchSql.contains(word, values)));
     return Set.copyOf(
-        sql.query(
+        sql.strings(
             "select distinct subject from personal_value where partnership = ? and subject in ("
                 + Sql.placeholders(cases)
                 + ")"
                 + conditions,
-            row -> row.getString(1),
             values));
   }
 
   @Override
   public boolean lock(PartnershipId partnership, CaseRow row) {
-    return !sql.query(
-            "select id from review_case where partnership = ? and id = ? and tag = ? for update",
-            found -> found.getString(1),
-            List.of(partnership.value(), row.id(), row.tag().array()))
-        .isEmpty();
+    return sql.exists(
+        "select id from review_case where partnership = ? and id = ? and tag = ? for update",
+        List.of(partnership, row.id(), row.tag()));
   }
 
   @Override
@@ -228,7 +223,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
             + " from meeting_item i where i.partnership = ? and i.body = ? and i.meeting = ?)"
             + " order by c.id",
         SqlCaseRepository::row,
-        List.of(partnership.value(), partnership.value(), body, meeting));
+        List.of(partnership, partnership, body, meeting));
   }
 
   private Optional<CaseRow> findByColumn(PartnershipId partnership, String column, String key) {
@@ -236,7 +231,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
         ? sql.queryFirst(
             "select * from review_case where partnership = ? and " + column + " = ?",
             SqlCaseRepository::row,
-            List.of(partnership.value(), key))
+            List.of(partnership, key))
         : Optional.empty();
   }
 
@@ -348,10 +343,8 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
         "(select case_id from case_party force index (case_party_party) where partnership = ? and party = ?"
             + " and case_id < ? and (valid_until is null or valid_until >= ?) order by case_id desc limit ?)";
     return sql
-        .query(
-            String.join(" union all ", Collections.nCopies(scope.parties().size(), range)),
-            row -> row.getString(1),
-            values)
+        .strings(
+            String.join(" union all ", Collections.nCopies(scope.parties().size(), range)), values)
         .stream()
         .distinct()
         .sorted(Comparator.reverseOrder())
@@ -386,7 +379,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
               + " and "
               + accessSql.isParty("c.id", values);
     }
-    return sql.query(text, row -> row.getLong(1), values).get(0);
+    return sql.number(text, values);
   }
 
   static boolean isValidFilter(CaseFilter filter) {

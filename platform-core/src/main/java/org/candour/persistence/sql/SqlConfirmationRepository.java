@@ -14,24 +14,20 @@ public record SqlConfirmationRepository(Sql sql) implements ConfirmationReposito
   @Override
   public void replace(
       PartnershipId partnership, String caseId, List<UnconfirmedAttendanceRow> rows) {
-    sql.update(
-        "delete from to_confirm where partnership = ? and case_id = ?",
-        partnership.value(),
-        caseId);
+    sql.update("delete from to_confirm where partnership = ? and case_id = ?", partnership, caseId);
     sql.insert(
         "to_confirm (partnership, case_id, person, place, recorded_at, waits)",
         rows.stream()
             .map(
                 row ->
-                    List.<Object>of(
-                        partnership.value(),
+                    List.of(
+                        partnership,
                         caseId,
                         row.person().value(),
                         row.sequence(),
                         SqlTimestamps.forComparison(row.at()),
                         row.waits()))
-            .toList(),
-        "");
+            .toList());
   }
 
   @Override
@@ -58,13 +54,13 @@ public record SqlConfirmationRepository(Sql sql) implements ConfirmationReposito
                     SqlTimestamps.read(row, "recorded_at").orElseThrow(),
                     row.getBoolean("waits")),
             List.of(
-                partnership.value(),
+                partnership,
                 SqlTimestamps.forComparison(waitingSince),
                 confirms,
-                person.value(),
-                partnership.value(),
+                person,
+                partnership,
                 SqlTimestamps.forComparison(othersSince),
-                person.value()))
+                person))
         .stream()
         .distinct()
         .sorted(

@@ -20,7 +20,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
     return sql.query(
         "select * from review_case where partnership = ? order by id",
         SqlCaseRepository::row,
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
@@ -28,15 +28,15 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
     return sql.query(
         "select * from review_case where partnership = ? and not (conflicts_tag <=> tag) order by id",
         SqlCaseRepository::row,
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
   public void markProtected(PartnershipId partnership, CaseRow row) {
     sql.update(
         "update review_case set conflicts_tag = ? where partnership = ? and id = ?",
-        row.tag().array(),
-        partnership.value(),
+        row.tag(),
+        partnership,
         row.id());
   }
 
@@ -45,7 +45,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
     remove(partnership, task);
     sql.update(
         "insert into disclosure_task (partnership, subject, place, case_id, body, person) values (?, ?, ?, ?, ?, ?)",
-        partnership.value(),
+        partnership,
         task.subject(),
         task.sequence(),
         task.caseId(),
@@ -57,7 +57,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
   public void remove(PartnershipId partnership, DisclosureRepository.Task task) {
     sql.update(
         "delete from disclosure_task where partnership = ? and subject = ? and place = ? and case_id = ?",
-        partnership.value(),
+        partnership,
         task.subject(),
         task.sequence(),
         task.caseId());
@@ -74,7 +74,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
                 row.getString("case_id"),
                 row.getString("body"),
                 row.getString("person")),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
@@ -83,29 +83,26 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
         "select reference, unhex(sha2(content, 256)) from public_referral"
             + " where partnership = ? and content is not null",
         row -> Map.entry(row.getString(1), ByteString.of(row.getBytes(2))),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
   public List<String> matchedReferrals(PartnershipId partnership) {
-    return sql.query(
+    return sql.strings(
         "select distinct r.reference from disclosure_task t join public_referral r"
             + " on r.partnership = t.partnership and r.reference = t.case_id where t.partnership = ?",
-        row -> row.getString(1),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
   public Optional<Instant> firstRecorded(PartnershipId partnership, List<Task> tasks) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     tasks.forEach(task -> values.addAll(List.of(task.subject(), task.sequence())));
-    return sql.query(
-            "select min(recorded) from journal_entry where partnership = ? and ("
-                + String.join(
-                    " or ", Collections.nCopies(tasks.size(), "(subject = ? and place = ?)"))
-                + ")",
-            row -> SqlTimestamps.read(row, 1),
-            values)
-        .get(0);
+    return sql.queryOne(
+        "select min(recorded) from journal_entry where partnership = ? and ("
+            + String.join(" or ", Collections.nCopies(tasks.size(), "(subject = ? and place = ?)"))
+            + ")",
+        row -> SqlTimestamps.read(row, 1),
+        values);
   }
 }

@@ -19,7 +19,7 @@ public record SqlDraftMinutesQueries(Sql sql) {
             + " and m.body = t.body and m.meeting = t.meeting where t.partnership = ?"
             + " and t.person = ? order by m.starts_at, m.body, m.meeting",
         SqlMeetingRepository::meeting,
-        List.of(partnership.value(), person.value()));
+        List.of(partnership, person));
   }
 
   static MinutesTextRow row(ResultSet row) throws SQLException {

@@ -1,9 +1,10 @@
 package org.candour.persistence.sql;
 
+import static org.candour.persistence.sql.Sql.code;
+
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.policy.casemigration.DryRunRepository;
 import org.candour.domain.tenancy.PartnershipId;
@@ -15,30 +16,23 @@ import org.candour.proof.ByteString;
 public record SqlDryRunRepository(Sql sql) implements DryRunRepository {
   private static final String RUNNING = code(TrialRow.State.RUNNING);
 
-  private static String code(TrialRow.State state) {
-    return state.name().toLowerCase(Locale.ROOT);
-  }
-
   @Override
   public void begin(PartnershipId partnership, TrialRow trial) {
-    sql.update(
-        "delete from trial where partnership = ? and tried = ?",
-        partnership.value(),
-        trial.tried());
+    sql.update("delete from trial where partnership = ? and tried = ?", partnership, trial.tried());
     sql.update(
         "insert into trial (partnership, tried, person, started_at, state, cases, done, last_case,"
             + " text_hash, policy, found) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-        partnership.value(),
+        partnership,
         trial.tried(),
-        trial.person().value(),
+        trial.person(),
         SqlTimestamps.forComparison(trial.startedAt()),
         code(trial.state()),
         trial.cases(),
         trial.done(),
         trial.lastCase(),
-        trial.textHash().array(),
-        trial.policy().array(),
-        trial.found().array());
+        trial.textHash(),
+        trial.policy(),
+        trial.found());
   }
 
   @Override
@@ -46,7 +40,7 @@ public record SqlDryRunRepository(Sql sql) implements DryRunRepository {
     return sql.queryFirst(
         "select * from trial where partnership = ? and tried = ?",
         SqlDryRunRepository::row,
-        List.of(partnership.value(), tried));
+        List.of(partnership, tried));
   }
 
   @Override
@@ -54,7 +48,7 @@ public record SqlDryRunRepository(Sql sql) implements DryRunRepository {
     return sql.query(
         "select * from trial where partnership = ? and state = ? order by started_at",
         SqlDryRunRepository::row,
-        List.of(partnership.value(), RUNNING));
+        List.of(partnership, RUNNING));
   }
 
   private static TrialRow row(ResultSet row) throws SQLException {
@@ -62,7 +56,7 @@ public record SqlDryRunRepository(Sql sql) implements DryRunRepository {
         row.getString("tried"),
         new PersonId(row.getString("person")),
         SqlTimestamps.read(row, "started_at").orElseThrow(),
-        TrialRow.State.valueOf(row.getString("state").toUpperCase(Locale.ROOT)),
+        Sql.constant(TrialRow.State.class, row.getString("state")),
         row.getInt("cases"),
         row.getInt("done"),
         row.getString("last_case"),
@@ -73,31 +67,29 @@ public record SqlDryRunRepository(Sql sql) implements DryRunRepository {
 
   @Override
   public boolean saveProgress(PartnershipId partnership, TrialRow now) {
-    return sql.update(
-            "update trial set state = ?, cases = ?, done = ?, last_case = ?, policy = ?, found = ?"
-                + " where partnership = ? and tried = ? and state = ? and started_at = ?",
-            code(now.state()),
-            now.cases(),
-            now.done(),
-            now.lastCase(),
-            now.policy().array(),
-            now.found().array(),
-            partnership.value(),
-            now.tried(),
-            RUNNING,
-            SqlTimestamps.forComparison(now.startedAt()))
-        > 0;
+    return sql.changes(
+        "update trial set state = ?, cases = ?, done = ?, last_case = ?, policy = ?, found = ?"
+            + " where partnership = ? and tried = ? and state = ? and started_at = ?",
+        code(now.state()),
+        now.cases(),
+        now.done(),
+        now.lastCase(),
+        now.policy(),
+        now.found(),
+        partnership,
+        now.tried(),
+        RUNNING,
+        SqlTimestamps.forComparison(now.startedAt()));
   }
 
   @Override
   public boolean stop(PartnershipId partnership, String tried) {
-    return sql.update(
-            "update trial set state = ?, policy = '' where partnership = ? and tried = ?"
-                + " and state = ?",
-            code(TrialRow.State.STOPPED),
-            partnership.value(),
-            tried,
-            RUNNING)
-        > 0;
+    return sql.changes(
+        "update trial set state = ?, policy = '' where partnership = ? and tried = ?"
+            + " and state = ?",
+        code(TrialRow.State.STOPPED),
+        partnership,
+        tried,
+        RUNNING);
   }
 }

@@ -6,14 +6,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.DueDateRepository;
 import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.DueRow;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.persistence.jpa.OptionalKeyColumns;
 import org.candour.persistence.jpa.SqlTimestamps;
 
 public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
@@ -45,13 +43,13 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
     }
     sql.insert(COLUMNS, written, UPSERT_CLAUSE);
     if (!spare.isEmpty()) {
-      List<Object> gone = new ArrayList<>(List.of(partnership.value(), subject));
-      gone.addAll(spare);
       sql.update(
           "delete from due where partnership = ? and subject = ? and line in ("
               + Sql.placeholders(spare)
               + ")",
-          gone.toArray());
+          partnership,
+          subject,
+          spare);
     }
   }
 
@@ -59,7 +57,7 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
   void add(PartnershipId partnership, String subject, List<DueRow> rows) {
     List<List<Object>> written = new ArrayList<>();
     rows.forEach(row -> written.add(columns(partnership, subject, written.size() + 1, row)));
-    sql.insert(COLUMNS, written, "");
+    sql.insert(COLUMNS, written);
   }
 
   static List<Object> columns(PartnershipId partnership, String subject, int line, DueRow row) {
@@ -84,19 +82,8 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
             + Sql.placeholders(subjects)
             + ") order by "
             + order,
-        row ->
-            new Line(
-                row.getInt(1),
-                new DueRow(
-                    OptionalKeyColumns.review(row.getString(2)),
-                    row.getString(3),
-                    row.getString(4),
-                    row.getString(5),
-                    row.getInt(6),
-                    row.getString(7),
-                    SqlTimestamps.read(row, 8).orElseThrow(),
-                    row.getString(9))),
-        Stream.concat(Stream.of(partnership.value()), subjects.stream()).toList());
+        row -> new Line(row.getInt(1), DueQuery.dueRow(row)),
+        List.of(partnership, subjects));
   }
 
   @Override
@@ -111,10 +98,9 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
 
   @Override
   public List<String> cases(PartnershipId partnership, int maximum) {
-    return sql.query(
+    return sql.strings(
         "select id from review_case where partnership = ? and next_due_at is not null limit ?",
-        row -> row.getString(1),
-        List.of(partnership.value(), maximum));
+        List.of(partnership, maximum));
   }
 
   @Override

@@ -37,7 +37,7 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
             + where
             + " order by 1, 2, 3",
         row -> new ReturnKey(caseId, row.getString(1), row.getString(2), row.getString(3)),
-        List.of(partnership.value(), caseId, partnership.value(), caseId));
+        List.of(partnership, caseId, partnership, caseId));
   }
 
   @Override
@@ -45,7 +45,7 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
     sql.update(
         "delete from half_return where partnership = ? and subject = ? and review = ? and step = ?"
             + " and agency = ? and field = ?",
-        partnership.value(),
+        partnership,
         draft.subject(),
         draft.review(),
         draft.step(),
@@ -58,7 +58,7 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
     return sql.query(
         "select * from own_note where partnership = ? and subject = ? order by person, about",
         SqlNoteQueries::note,
-        List.of(partnership.value(), caseId));
+        List.of(partnership, caseId));
   }
 
   @Override
@@ -66,7 +66,7 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
     return sql.query(
         "select * from minutes_text where partnership = ? and meeting = ? order by part",
         SqlDraftMinutesQueries::row,
-        List.of(partnership.value(), meeting));
+        List.of(partnership, meeting));
   }
 
   @Override
@@ -81,34 +81,32 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
 
   @Override
   public int countSavedForms(PartnershipId partnership, Instant now) {
-    return sql.query(
-            "select count(*) from kept_form where partnership = ? and content is null and kept_until > ?",
-            row -> row.getInt(1),
-            List.of(partnership.value(), SqlTimestamps.forComparison(now)))
-        .get(0);
+    return sql.queryOne(
+        "select count(*) from kept_form where partnership = ? and content is null and kept_until > ?",
+        row -> row.getInt(1),
+        List.of(partnership, SqlTimestamps.forComparison(now)));
   }
 
   @Override
   public List<String> subjectsWithPersonalValues(PartnershipId partnership) {
-    return sql.query(
+    return sql.strings(
         "select distinct subject from personal_value where partnership = ? and erased_at is null"
             + " order by subject",
-        row -> row.getString(1),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
   public void deleteWorkingData(PartnershipId sandbox) {
     for (String table : WORKING_TABLES) {
-      sql.update("delete from " + table + " where partnership = ?", sandbox.value());
+      sql.update("delete from " + table + " where partnership = ?", sandbox);
     }
     // expired rather than deleted, so that their files are removed with them
     sql.update(
         "update referral_draft set content = '', kept_until = used_at where partnership = ?",
-        sandbox.value());
+        sandbox);
     sql.update(
         "update callback set address = '', secret = '', earlier = null, earlier_until = null,"
             + " ended_at = coalesce(ended_at, set_at) where partnership = ?",
-        sandbox.value());
+        sandbox);
   }
 }

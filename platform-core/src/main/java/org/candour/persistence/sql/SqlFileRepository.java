@@ -28,7 +28,7 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
     sql.update(
         "insert into attached_file (partnership, id, pieces, outside, scan, begun_at)"
             + " values (?, ?, 0, ?, ?, ?)",
-        partnership.value(),
+        partnership,
         id,
         outside,
         Scan.WAITS.name(),
@@ -39,10 +39,10 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
   public void put(PartnershipId partnership, String id, int number, ByteString chunk) {
     sql.update(
         "insert into file_piece (partnership, file, number, content) values (?, ?, ?, ?)",
-        partnership.value(),
+        partnership,
         id,
         number,
-        chunk.array());
+        chunk);
   }
 
   @Override
@@ -50,34 +50,32 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
     return sql.queryFirst(
         "select content from file_piece where partnership = ? and file = ? and number = ?",
         row -> ByteString.of(row.getBytes(1)),
-        List.of(partnership.value(), id, number));
+        List.of(partnership, id, number));
   }
 
   @Override
   public boolean complete(
       PartnershipId partnership, String id, ByteString key, int pieces, Scan scan) {
-    return sql.update(
-            "update attached_file set sealed_key = ?, pieces = ?, scan = ?"
-                + " where partnership = ? and id = ? and sealed_key is null",
-            key.array(),
-            pieces,
-            scan.name(),
-            partnership.value(),
-            id)
-        > 0;
+    return sql.changes(
+        "update attached_file set sealed_key = ?, pieces = ?, scan = ?"
+            + " where partnership = ? and id = ? and sealed_key is null",
+        key,
+        pieces,
+        scan.name(),
+        partnership,
+        id);
   }
 
   @Override
   public boolean attach(PartnershipId partnership, String id, String subject, long sequence) {
-    return sql.update(
-            "insert into file_entry (partnership, subject, place, file)"
-                + " select partnership, ?, ?, id from attached_file"
-                + " where partnership = ? and id = ? and sealed_key is not null",
-            subject,
-            sequence,
-            partnership.value(),
-            id)
-        > 0;
+    return sql.changes(
+        "insert into file_entry (partnership, subject, place, file)"
+            + " select partnership, ?, ?, id from attached_file"
+            + " where partnership = ? and id = ? and sealed_key is not null",
+        subject,
+        sequence,
+        partnership,
+        id);
   }
 
   @Override
@@ -85,55 +83,50 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
     return sql.query(
         ROWS + " and e.subject = ? order by e.place",
         SqlFileRepository::row,
-        List.of(partnership.value(), subject));
+        List.of(partnership, subject));
   }
 
   @Override
   public Optional<FileRow> find(PartnershipId partnership, String id) {
     return AsciiKeys.allValid(id)
-        ? sql.queryFirst(
-            ROWS + " and f.id = ?", SqlFileRepository::row, List.of(partnership.value(), id))
+        ? sql.queryFirst(ROWS + " and f.id = ?", SqlFileRepository::row, List.of(partnership, id))
         : Optional.empty();
   }
 
   @Override
   public boolean recordScan(PartnershipId partnership, String id, Scan scan) {
-    return sql.update(
-            "update attached_file set scan = ? where partnership = ? and id = ?",
-            scan.name(),
-            partnership.value(),
-            id)
-        > 0;
+    return sql.changes(
+        "update attached_file set scan = ? where partnership = ? and id = ?",
+        scan.name(),
+        partnership,
+        id);
   }
 
   @Override
   public boolean beginRead(PartnershipId partnership, String id) {
-    return sql.update(
-            "update attached_file set failed_reads = failed_reads + 1"
-                + " where partnership = ? and id = ? and failed_reads < ?",
-            partnership.value(),
-            id,
-            FileRow.MAX_FAILED_READS)
-        > 0;
+    return sql.changes(
+        "update attached_file set failed_reads = failed_reads + 1"
+            + " where partnership = ? and id = ? and failed_reads < ?",
+        partnership,
+        id,
+        FileRow.MAX_FAILED_READS);
   }
 
   @Override
   public boolean addFailedReads(PartnershipId partnership, String id, int change) {
-    return sql.update(
-            "update attached_file set failed_reads = failed_reads + ? where partnership = ? and id = ?",
-            change,
-            partnership.value(),
-            id)
-        > 0;
+    return sql.changes(
+        "update attached_file set failed_reads = failed_reads + ? where partnership = ? and id = ?",
+        change,
+        partnership,
+        id);
   }
 
   @Override
   public boolean markUnreadable(PartnershipId partnership, String id) {
-    return sql.update(
-            "update attached_file set unreadable = true where partnership = ? and id = ?",
-            partnership.value(),
-            id)
-        > 0;
+    return sql.changes(
+        "update attached_file set unreadable = true where partnership = ? and id = ?",
+        partnership,
+        id);
   }
 
   @Override
@@ -145,24 +138,21 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
             + ") and f.sealed_key is not null"
             + " order by f.id limit ?",
         SqlFileRepository::row,
-        List.of(partnership.value(), Scan.WAITS.name(), maximum));
+        List.of(partnership, Scan.WAITS.name(), maximum));
   }
 
   @Override
   public boolean erase(PartnershipId partnership, String subject, long sequence) {
     List<String> files =
-        sql.query(
+        sql.strings(
             "select file from file_entry where partnership = ? and subject = ? and place = ?",
-            row -> row.getString(1),
-            List.of(partnership.value(), subject, sequence));
+            List.of(partnership, subject, sequence));
     for (String file : files) {
-      sql.update(
-          "delete from file_piece where partnership = ? and file = ?", partnership.value(), file);
-      sql.update(
-          "delete from file_text where partnership = ? and file = ?", partnership.value(), file);
+      sql.update("delete from file_piece where partnership = ? and file = ?", partnership, file);
+      sql.update("delete from file_text where partnership = ? and file = ?", partnership, file);
       sql.update(
           "update attached_file set sealed_key = null where partnership = ? and id = ?",
-          partnership.value(),
+          partnership,
           file);
     }
     return !files.isEmpty();
@@ -181,19 +171,16 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
             + " or (e.place is null and f.sealed_key is null and f.pieces > 0)"
             + " or (e.place is not null and f.sealed_key is null)) order by f.id limit ?",
         SqlFileRepository::row,
-        List.of(partnership.value(), SqlTimestamps.forComparison(before), maximum));
+        List.of(partnership, SqlTimestamps.forComparison(before), maximum));
   }
 
   @Override
   public boolean remove(PartnershipId partnership, String id) {
-    sql.update(
-        "delete from file_piece where partnership = ? and file = ?", partnership.value(), id);
-    sql.update("delete from file_text where partnership = ? and file = ?", partnership.value(), id);
-    sql.update(
-        "delete from file_entry where partnership = ? and file = ?", partnership.value(), id);
-    return sql.update(
-            "delete from attached_file where partnership = ? and id = ?", partnership.value(), id)
-        > 0;
+    sql.update("delete from file_piece where partnership = ? and file = ?", partnership, id);
+    sql.update("delete from file_text where partnership = ? and file = ?", partnership, id);
+    sql.update("delete from file_entry where partnership = ? and file = ?", partnership, id);
+    return sql.changes(
+        "delete from attached_file where partnership = ? and id = ?", partnership, id);
   }
 
   private static FileRow row(ResultSet row) throws SQLException {

@@ -26,7 +26,7 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
             + ATTACHED
             + " and (t.file is null or t.outdated_since is not null) order by f.id desc limit ?",
         row -> new Attached(row.getString(1), row.getString(2), row.getLong(3)),
-        List.of(partnership.value(), maximum));
+        List.of(partnership, maximum));
   }
 
   @Override
@@ -37,9 +37,9 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
             + " from attached_file where partnership = ? and id = ? and sealed_key is not null"
             + " on duplicate key update words = values(words), content = values(content),"
             + " outdated_since = null",
-        words.array(),
-        content.array(),
-        partnership.value(),
+        words,
+        content,
+        partnership,
         file);
   }
 
@@ -52,7 +52,7 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
             + ATTACHED
             + " and t.file > ? order by t.file limit ?",
         SqlFileTextRepository::text,
-        List.of(partnership.value(), file, maximum));
+        List.of(partnership, file, maximum));
   }
 
   @Override
@@ -60,7 +60,7 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
     return sql.queryFirst(
         SELECT + "f.sealed_key, " + column(form) + ATTACHED + " and t.file = ?",
         SqlFileTextRepository::text,
-        List.of(partnership.value(), file));
+        List.of(partnership, file));
   }
 
   private static String column(Form form) {

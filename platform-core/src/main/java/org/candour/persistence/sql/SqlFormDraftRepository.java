@@ -1,7 +1,5 @@
 package org.candour.persistence.sql;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -19,8 +17,6 @@ import org.candour.persistence.jpa.SqlTimestamps;
  */
 public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
 
-  private static final JsonMapper JSON = new JsonMapper();
-
   private static final String DRAFTS =
       " from kept_form where partnership = ? and length(content) > 0";
   private static final String SELECT =
@@ -29,7 +25,7 @@ public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
   @Override
   public void put(PartnershipId partnership, FormDraftRow draft) {
     delete(partnership, draft.person(), draft.id());
-    insert(partnership, draft, serialise(draft.content()));
+    insert(partnership, draft, ProjectionJson.write(draft.content()));
   }
 
   @Override
@@ -44,8 +40,8 @@ public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
     sql.insertNew(
         "insert into kept_form (partnership, person, id, kept_at, kept_until, sealed, subjects, content)"
             + " values (?, ?, ?, ?, ?, '', ?, ?)",
-        partnership.value(),
-        draft.person().value(),
+        partnership,
+        draft.person(),
         draft.id(),
         draft.savedAt(),
         draft.until(),
@@ -55,12 +51,7 @@ public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
 
   @Override
   public boolean delete(PartnershipId partnership, PersonId person, String id) {
-    return sql.update(
-            "delete" + DRAFTS + " and person = ? and id = ?",
-            partnership.value(),
-            person.value(),
-            id)
-        > 0;
+    return sql.changes("delete" + DRAFTS + " and person = ? and id = ?", partnership, person, id);
   }
 
   @Override
@@ -68,7 +59,7 @@ public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
     return sql.query(
         SELECT + " and person = ? and kept_until > ? order by kept_at desc, id",
         SqlFormDraftRepository::row,
-        List.of(partnership.value(), person.value(), SqlTimestamps.forComparison(now)));
+        List.of(partnership, person, SqlTimestamps.forComparison(now)));
   }
 
   @Override
@@ -76,7 +67,7 @@ public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
     return sql.query(
         SELECT + " and find_in_set(?, subjects) order by person, id",
         SqlFormDraftRepository::row,
-        List.of(partnership.value(), subject));
+        List.of(partnership, subject));
   }
 
   @Override
@@ -88,9 +79,9 @@ public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
             + " where partnership = ? and person <> '' and kept_until > ?",
         row -> new PersonId(row.getString(1)),
         List.of(
-            partnership.value(),
+            partnership,
             SqlTimestamps.forComparison(now),
-            partnership.value(),
+            partnership,
             SqlTimestamps.forComparison(now)));
   }
 
@@ -101,38 +92,20 @@ public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
         SqlTimestamps.read(row, "kept_at").orElseThrow(),
         SqlTimestamps.read(row, "kept_until").orElseThrow(),
         List.of(row.getString("subjects").split(",", -1)),
-        deserialise(row.getBytes("content")));
-  }
-
-  private static byte[] serialise(FormDraftRow.Content content) {
-    try {
-      return JSON.writeValueAsBytes(content);
-    } catch (IOException e) {
-      throw new IllegalStateException("JSON serialisation failed", e);
-    }
-  }
-
-  private static FormDraftRow.Content deserialise(byte[] stored) {
-    try {
-      return JSON.readValue(stored, FormDraftRow.Content.class);
-    } catch (IOException e) {
-      throw new IllegalStateException("Cannot parse a draft", e);
-    }
+        ProjectionJson.read(row.getBytes("content"), FormDraftRow.Content.class));
   }
 
   @Override
   public void markSaved(
       PartnershipId partnership, PersonId person, String form, Instant now, Instant until) {
     List<String> drafts =
-        sql.query(
-            "select id" + DRAFTS + " and id like ? limit 1",
-            row -> row.getString(1),
-            List.of(partnership.value(), form + "%"));
+        sql.strings(
+            "select id" + DRAFTS + " and id like ? limit 1", List.of(partnership, form + "%"));
     if (!drafts.isEmpty()) {
       sql.update(
           "delete from kept_form where partnership = ? and person = ? and id = ?",
-          partnership.value(),
-          person.value(),
+          partnership,
+          person,
           form);
       close(partnership, person, form, now, until);
     }
@@ -143,6 +116,6 @@ public record SqlFormDraftRepository(Sql sql) implements FormDraftRepository {
     return sql.query(
         "select kept_at from kept_form where partnership = ? and id = ?",
         row -> SqlTimestamps.read(row, "kept_at").orElseThrow(),
-        List.of(partnership.value(), form));
+        List.of(partnership, form));
   }
 }

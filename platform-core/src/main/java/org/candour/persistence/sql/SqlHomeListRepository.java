@@ -71,7 +71,7 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
       values.add(partnership.value());
       values.addAll(Collections.nCopies(probe(list).parameters(), person.value()));
     }
-    return sql.query(QUERY, SqlHomeListRepository::lists, values).get(0);
+    return sql.queryOne(QUERY, SqlHomeListRepository::lists, values);
   }
 
   private static Set<HomeList> lists(ResultSet row) throws SQLException {

@@ -12,7 +12,7 @@ public record SqlImportChoiceRepository(Sql sql) implements ImportChoiceReposito
     return sql.queryMap(
         "select fingerprint, choice from import_choice where partnership = ? and scope = ?",
         row -> Map.entry(row.getString(1), row.getString(2)),
-        List.of(partnership.value(), scope));
+        List.of(partnership, scope));
   }
 
   @Override
@@ -20,7 +20,7 @@ public record SqlImportChoiceRepository(Sql sql) implements ImportChoiceReposito
     sql.update(
         "insert into import_choice (partnership, scope, fingerprint, choice) values (?, ?, ?, ?)"
             + " on duplicate key update choice = ?",
-        partnership.value(),
+        partnership,
         scope,
         fingerprint,
         choice,

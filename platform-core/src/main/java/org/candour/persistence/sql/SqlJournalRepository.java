@@ -71,7 +71,7 @@ public final class SqlJournalRepository implements JournalRepository {
     return sql.query(
         ENTRIES + "s.id = ? and e.place > ? order by e.place",
         SqlJournalRepository::entry,
-        List.of(partnership.value(), subject, sequence));
+        List.of(partnership, subject, sequence));
   }
 
   @Override
@@ -80,7 +80,7 @@ public final class SqlJournalRepository implements JournalRepository {
     return sql.query(
         ENTRIES + "s.id = ? order by e.place desc limit ? offset ?",
         SqlJournalRepository::entry,
-        List.of(partnership.value(), subject, maximum, newer));
+        List.of(partnership, subject, maximum, newer));
   }
 
   @Override
@@ -95,14 +95,13 @@ public final class SqlJournalRepository implements JournalRepository {
                 + Sql.placeholders(subjects)
                 + ") order by e.subject, e.place",
             SqlJournalRepository::entry,
-            keys(partnership, subjects));
+            List.of(partnership, subjects));
   }
 
   @Override
   public List<StoredEntry> ofKinds(
       PartnershipId partnership, Collection<String> subjects, Set<String> kinds) {
-    List<Object> values = keys(partnership, kinds);
-    values.addAll(subjects);
+
     return sql.query(
         ENTRIES
             + "e.kind in ("
@@ -111,7 +110,7 @@ public final class SqlJournalRepository implements JournalRepository {
             + (subjects.isEmpty() ? "" : " and s.id in (" + Sql.placeholders(subjects) + ")")
             + " order by e.subject, e.place",
         SqlJournalRepository::entry,
-        values);
+        List.of(partnership, kinds, subjects));
   }
 
   @Override
@@ -121,7 +120,7 @@ public final class SqlJournalRepository implements JournalRepository {
         : sql.query(
             VALUES + "subject in (" + Sql.placeholders(subjects) + ") order by subject, place, id",
             SqlJournalRepository::value,
-            keys(partnership, subjects));
+            List.of(partnership, subjects));
   }
 
   @Override
@@ -174,14 +173,7 @@ public final class SqlJournalRepository implements JournalRepository {
             + Sql.placeholders(subjects)
             + ") group by subject",
         row -> Map.entry(row.getString(1), row.getLong(2)),
-        keys(partnership, subjects));
-  }
-
-  private static List<Object> keys(PartnershipId partnership, Collection<String> subjects) {
-    List<Object> keys = new ArrayList<>(subjects.size() + 1);
-    keys.add(partnership.value());
-    keys.addAll(subjects);
-    return keys;
+        List.of(partnership, subjects));
   }
 
   private static StoredEntry entry(ResultSet row) throws SQLException {
@@ -223,12 +215,10 @@ public final class SqlJournalRepository implements JournalRepository {
     sql.insert(
         "journal_entry (partnership, subject, place, kind, format, happened_from, happened_day,"
             + " recorded, person, framework, calendar, content, previous_hash, hash)",
-        entries.stream().map(entry -> columns(partnership, entry)).toList(),
-        "");
+        entries.stream().map(entry -> columns(partnership, entry)).toList());
     sql.insert(
         "personal_value (partnership, subject, place, id, salt, content, erased_at)",
-        values.stream().map(value -> columns(partnership, value)).toList(),
-        "");
+        values.stream().map(value -> columns(partnership, value)).toList());
   }
 
   private static List<@Nullable Object> columns(PartnershipId partnership, StoredEntry entry) {
@@ -266,7 +256,7 @@ public final class SqlJournalRepository implements JournalRepository {
     if (begun.add(List.of(partnership.value(), subject))) {
       sql.insertNew(
           "insert into subject (partnership, id, kind) values (?, ?, ?)",
-          partnership.value(),
+          partnership,
           subject,
           kind);
     }
@@ -277,19 +267,18 @@ public final class SqlJournalRepository implements JournalRepository {
     return sql.query(
         VALUES + "subject = ? order by place, id",
         SqlJournalRepository::value,
-        List.of(partnership.value(), subject));
+        List.of(partnership, subject));
   }
 
   @Override
   public boolean erase(PartnershipId partnership, String subject, String value, Instant at) {
-    return sql.update(
-            "update personal_value set salt = null, content = null, erased_at = ?"
-                + " where partnership = ? and subject = ? and id = ? and erased_at is null",
-            SqlTimestamps.forStorage(at),
-            partnership.value(),
-            subject,
-            value)
-        > 0;
+    return sql.changes(
+        "update personal_value set salt = null, content = null, erased_at = ?"
+            + " where partnership = ? and subject = ? and id = ? and erased_at is null",
+        SqlTimestamps.forStorage(at),
+        partnership,
+        subject,
+        value);
   }
 
   @Override

@@ -20,15 +20,14 @@ public record SqlLearningRepository(Sql sql) implements LearningRepository {
   @Override
   public void replaceFindings(PartnershipId partnership, String caseId, List<FindingRow> rows) {
     new SqlBoardFiguresRepository(sql).invalidate(partnership);
-    sql.update(
-        "delete from finding where partnership = ? and case_id = ?", partnership.value(), caseId);
+    sql.update("delete from finding where partnership = ? and case_id = ?", partnership, caseId);
     sql.insert(
         "finding (partnership, case_id, id, review, recommendation, found_on, themes, good_practice, repeated, shared)",
         rows.stream()
             .map(
                 row ->
-                    List.<Object>of(
-                        partnership.value(),
+                    List.of(
+                        partnership,
                         caseId,
                         row.id(),
                         row.review(),
@@ -38,8 +37,7 @@ public record SqlLearningRepository(Sql sql) implements LearningRepository {
                         row.goodPractice(),
                         row.repeated(),
                         row.shared()))
-            .toList(),
-        "");
+            .toList());
   }
 
   @Override
@@ -57,7 +55,7 @@ public record SqlLearningRepository(Sql sql) implements LearningRepository {
                 row.getBoolean("good_practice"),
                 row.getBoolean("repeated"),
                 row.getBoolean("shared")),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   /** Reads a column of theme ids, which are separated by commas. */
@@ -82,22 +80,15 @@ public record SqlLearningRepository(Sql sql) implements LearningRepository {
   @Override
   public void replaceRequests(PartnershipId partnership, String caseId, List<Request> requests) {
     sql.update(
-        "delete from learning_request where partnership = ? and case_id = ?",
-        partnership.value(),
-        caseId);
+        "delete from learning_request where partnership = ? and case_id = ?", partnership, caseId);
     sql.insert(
         "learning_request (partnership, item, agency, case_id, awaited)",
         requests.stream()
             .map(
                 request ->
-                    List.<Object>of(
-                        partnership.value(),
-                        request.item(),
-                        request.agency(),
-                        caseId,
-                        request.awaited()))
-            .toList(),
-        "");
+                    List.of(
+                        partnership, request.item(), request.agency(), caseId, request.awaited()))
+            .toList());
   }
 
   @Override
@@ -107,12 +98,11 @@ public record SqlLearningRepository(Sql sql) implements LearningRepository {
 
   @Override
   public boolean hasShared(PartnershipId partnership) {
-    return sql.query(
-            "select exists (select 1 from learning_request where partnership = ?)"
-                + " or exists (select 1 from finding where partnership = ? and shared = true)",
-            row -> row.getBoolean(1),
-            List.of(partnership.value(), partnership.value()))
-        .get(0);
+    return sql.queryOne(
+        "select exists (select 1 from learning_request where partnership = ?)"
+            + " or exists (select 1 from finding where partnership = ? and shared = true)",
+        row -> row.getBoolean(1),
+        List.of(partnership, partnership));
   }
 
   @Override
@@ -132,13 +122,11 @@ public record SqlLearningRepository(Sql sql) implements LearningRepository {
 
   private List<CaseRow> cases(
       PartnershipId partnership, String condition, Collection<String> arguments) {
-    List<String> values = new ArrayList<>(List.of(partnership.value(), partnership.value()));
-    values.addAll(arguments);
     return sql.query(
         "select * from review_case where partnership = ? and id in (select case_id from learning_request where partnership = ?"
             + condition
             + ") order by id desc",
         SqlCaseRepository::row,
-        values);
+        List.of(partnership, partnership, arguments));
   }
 }

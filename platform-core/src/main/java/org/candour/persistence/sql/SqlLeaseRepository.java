@@ -31,17 +31,14 @@ public record SqlLeaseRepository(Sql sql) implements LeaseRepository {
 
   @Override
   public Instant clock() {
-    return sql.query(
-            "select utc_timestamp(6)", row -> SqlTimestamps.read(row, 1).orElseThrow(), List.of())
-        .get(0);
+    return sql.queryOne(
+        "select utc_timestamp(6)", row -> SqlTimestamps.read(row, 1).orElseThrow(), List.of());
   }
 
   @Override
   public boolean wasHeldWithin(String name, Duration time) {
-    return !sql.query(
-            "select holder from lease where name = ? and held_until > timestampadd(microsecond, ?, utc_timestamp(6))",
-            row -> row.getString(1),
-            List.of(name, -time.toNanos() / 1_000))
-        .isEmpty();
+    return sql.exists(
+        "select holder from lease where name = ? and held_until > timestampadd(microsecond, ?, utc_timestamp(6))",
+        List.of(name, -time.toNanos() / 1_000));
   }
 }

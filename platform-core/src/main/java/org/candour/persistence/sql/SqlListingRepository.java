@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.common.store.CaseListing;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ListingRepository;
@@ -35,7 +34,7 @@ public record SqlListingRepository(Sql sql) implements ListingRepository {
                       SqlCaseRepository.row(row),
                       Optional.ofNullable(row.getBytes("current_listing"))
                           .map(content -> ProjectionJson.read(content, CaseListing.class))),
-              Stream.concat(Stream.of(partnership.value()), batch.stream()).toList()));
+              List.of(partnership, batch)));
     }
     return found;
   }
@@ -46,7 +45,7 @@ public record SqlListingRepository(Sql sql) implements ListingRepository {
         "select * from review_case force index (review_case_projected_until)"
             + " where partnership = ? and projected_until <= ? order by projected_until desc limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), SqlTimestamps.forComparison(now), maximum));
+        List.of(partnership, SqlTimestamps.forComparison(now), maximum));
   }
 
   @Override
@@ -54,7 +53,7 @@ public record SqlListingRepository(Sql sql) implements ListingRepository {
     sql.update(
         "update review_case set listing = null, projected_until = ? where partnership = ?",
         SqlTimestamps.forComparison(now),
-        partnership.value());
+        partnership);
   }
 
   @Override
@@ -66,6 +65,6 @@ public record SqlListingRepository(Sql sql) implements ListingRepository {
             + CURRENT
             + " or projected_until <= ?) order by id limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), afterId, SqlTimestamps.forComparison(now), maximum));
+        List.of(partnership, afterId, SqlTimestamps.forComparison(now), maximum));
   }
 }

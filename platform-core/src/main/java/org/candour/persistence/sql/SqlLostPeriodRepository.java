@@ -15,7 +15,7 @@ public record SqlLostPeriodRepository(Sql sql) implements LostPeriodRepository {
   public void add(PartnershipId partnership, LostPeriod period, Set<LostPeriod.Item> items) {
     sql.insertNew(
         "insert into lost_period (partnership, restore_id, lost_from, lost_until, log_complete) values (?, ?, ?, ?, ?)",
-        partnership.value(),
+        partnership,
         period.restore(),
         SqlTimestamps.forStorage(period.from()),
         SqlTimestamps.forStorage(period.until()),
@@ -23,7 +23,7 @@ public record SqlLostPeriodRepository(Sql sql) implements LostPeriodRepository {
     for (LostPeriod.Item item : items) {
       sql.update(
           "insert into lost_item (partnership, restore_id, kind, reference) values (?, ?, ?, ?)",
-          partnership.value(),
+          partnership,
           period.restore(),
           item.kind().name(),
           item.reference());
@@ -41,7 +41,7 @@ public record SqlLostPeriodRepository(Sql sql) implements LostPeriodRepository {
                 SqlTimestamps.read(row, 2).orElseThrow(),
                 SqlTimestamps.read(row, 3).orElseThrow(),
                 row.getBoolean(4)),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
@@ -49,7 +49,7 @@ public record SqlLostPeriodRepository(Sql sql) implements LostPeriodRepository {
     return sql.query(
         "select kind, reference from lost_item where partnership = ? and restore_id = ? order by reference",
         row -> new LostPeriod.Item(LostPeriod.Kind.valueOf(row.getString(1)), row.getString(2)),
-        List.of(partnership.value(), restore));
+        List.of(partnership, restore));
   }
 
   @Override
@@ -57,9 +57,9 @@ public record SqlLostPeriodRepository(Sql sql) implements LostPeriodRepository {
     sql.update(
         "update lost_period set completed_by = ?, completed_at = ?"
             + " where partnership = ? and restore_id = ? and completed_at is null",
-        by.value(),
+        by,
         SqlTimestamps.forStorage(at),
-        partnership.value(),
+        partnership,
         restore);
   }
 
@@ -70,13 +70,13 @@ public record SqlLostPeriodRepository(Sql sql) implements LostPeriodRepository {
             "insert into reference_counter (partnership, for_year, last_given)"
                 + " values (?, ?, last_insert_id(?))"
                 + " on duplicate key update last_given = last_insert_id(last_given + ?)",
-            partnership.value(),
+            partnership,
             year,
             count,
             count);
     sql.update(
         "insert into reference_gap (partnership, for_year, last_skipped, skipped) values (?, ?, ?, ?)",
-        partnership.value(),
+        partnership,
         year,
         last,
         count);

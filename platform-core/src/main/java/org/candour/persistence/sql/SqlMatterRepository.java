@@ -14,25 +14,21 @@ public record SqlMatterRepository(Sql sql) implements MatterRepository {
     sql.update(
         "insert into reference_counter (partnership, for_year, last_given) values (?, ?, 0)"
             + " on duplicate key update last_given = last_given",
-        partnership.value(),
+        partnership,
         year);
     // a locking read, so that it counts rows committed since this transaction began
     return 1
-        + sql.query(
-                "select count(*) + (select coalesce(sum(skipped), 0) from reference_gap"
-                    + " where partnership = ? and for_year = ?)"
-                    + " from review_case where partnership = ? and reference like ? lock in share mode",
-                row -> row.getLong(1),
-                List.of(partnership.value(), year, partnership.value(), prefix + "-" + year + "-%"))
-            .get(0);
+        + sql.number(
+            "select count(*) + (select coalesce(sum(skipped), 0) from reference_gap"
+                + " where partnership = ? and for_year = ?)"
+                + " from review_case where partnership = ? and reference like ? lock in share mode",
+            List.of(partnership, year, partnership, prefix + "-" + year + "-%"));
   }
 
   @Override
   public void mark(PartnershipId partnership, String id) {
     sql.update(
-        "update review_case set matter = true where partnership = ? and id = ?",
-        partnership.value(),
-        id);
+        "update review_case set matter = true where partnership = ? and id = ?", partnership, id);
   }
 
   @Override
@@ -52,6 +48,6 @@ public record SqlMatterRepository(Sql sql) implements MatterRepository {
     return sql.query(
         "select * from review_case force index (review_case_kind) where partnership = ? and matter and kind = ? order by id",
         SqlCaseRepository::row,
-        List.of(partnership.value(), type));
+        List.of(partnership, type));
   }
 }

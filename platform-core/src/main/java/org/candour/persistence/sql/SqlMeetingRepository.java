@@ -27,7 +27,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
         "insert into meeting (partnership, body, meeting, starts_at, state, items)"
             + " values (?, ?, ?, ?, ?, ?) on duplicate key update"
             + " starts_at = values(starts_at), state = values(state), items = values(items)",
-        partnership.value(),
+        partnership,
         meeting.body(),
         meeting.meeting(),
         SqlTimestamps.forStorage(meeting.startsAt()),
@@ -43,7 +43,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
     return sql.queryFirst(
         "select * from meeting where partnership = ? and body = ? and meeting = ?",
         SqlMeetingRepository::meeting,
-        List.of(partnership.value(), body, meeting));
+        List.of(partnership, body, meeting));
   }
 
   @Override
@@ -81,7 +81,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
         "select * from meeting where partnership = ? and starts_at >= ? and state <> 'called-off'"
             + " order by starts_at",
         SqlMeetingRepository::meeting,
-        List.of(partnership.value(), SqlTimestamps.forComparison(from)));
+        List.of(partnership, SqlTimestamps.forComparison(from)));
   }
 
   @Override
@@ -91,7 +91,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
             "select body, meeting, starts_at, state, 0 as items from meeting where partnership = ?"
                 + " and state <> 'called-off' order by body, starts_at",
             SqlMeetingRepository::meeting,
-            List.of(partnership.value()))
+            List.of(partnership))
         .stream()
         .collect(
             Collectors.groupingBy(
@@ -104,25 +104,24 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
     sql.update(
         "insert into item_guest (partnership, body, meeting, item, person) values (?, ?, ?, ?, ?)"
             + " on duplicate key update item = values(item)",
-        partnership.value(),
+        partnership,
         body,
         meeting,
         item,
-        person.value());
+        person);
   }
 
   @Override
   public boolean uninvite(
       PartnershipId partnership, String body, String meeting, String item, PersonId person) {
-    return sql.update(
-            "delete from item_guest where partnership = ? and body = ? and meeting = ? and item = ?"
-                + " and person = ?",
-            partnership.value(),
-            body,
-            meeting,
-            item,
-            person.value())
-        > 0;
+    return sql.changes(
+        "delete from item_guest where partnership = ? and body = ? and meeting = ? and item = ?"
+            + " and person = ?",
+        partnership,
+        body,
+        meeting,
+        item,
+        person);
   }
 
   @Override
@@ -131,13 +130,13 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
         "insert into meeting_item (partnership, body, meeting, item, case_id, review, step, state)"
             + " values (?, ?, ?, ?, ?, ?, ?, ?) on duplicate key update case_id = values(case_id),"
             + " review = values(review), step = values(step), state = values(state)",
-        partnership.value(),
+        partnership,
         item.body(),
         item.meeting(),
         item.item(),
         item.caseId(),
-        item.review().orElse(null),
-        item.step().orElse(null),
+        item.review(),
+        item.step(),
         item.state());
   }
 
@@ -150,7 +149,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
         "select * from meeting_item where partnership = ? and body = ? and meeting = ?"
             + " order by item",
         SqlMeetingRepository::item,
-        List.of(partnership.value(), body, meeting));
+        List.of(partnership, body, meeting));
   }
 
   @Override
@@ -164,7 +163,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
             + " and m.meeting = i.meeting where i.partnership = ? and i.case_id = ?"
             + " order by i.body, i.meeting, i.item",
         row -> new CaseMeetingRow(meeting(row, "meeting_state"), item(row)),
-        List.of(partnership.value(), caseId));
+        List.of(partnership, caseId));
   }
 
   @Override
@@ -172,8 +171,6 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
     if (caseIds.isEmpty()) {
       return List.of();
     }
-    List<Object> values = new ArrayList<>(List.of(partnership.value()));
-    values.addAll(caseIds);
     return sql.query(
         "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i"
             + " join meeting m on m.partnership = i.partnership and m.body = i.body"
@@ -181,7 +178,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
             + Sql.placeholders(caseIds)
             + ") order by m.starts_at",
         row -> new CaseMeetingRow(meeting(row, "meeting_state"), item(row)),
-        values);
+        List.of(partnership, caseIds));
   }
 
   static MeetingRow meeting(ResultSet row) throws SQLException {

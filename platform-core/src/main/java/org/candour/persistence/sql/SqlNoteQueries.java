@@ -51,7 +51,7 @@ public record SqlNoteQueries(Sql sql) {
                         : List.of(
                             new OwnTaskItem(
                                 found.getString("reference"), note(found, "note_about")))),
-            List.of(person.value(), partnership.value(), reference));
+            List.of(person, partnership, reference));
     return rows.stream()
         .findFirst()
         .map(
@@ -65,7 +65,7 @@ public record SqlNoteQueries(Sql sql) {
         "delete from own_note where partnership = ? and not exists (select 1 from appointment a"
             + " where a.partnership = own_note.partnership and a.person = own_note.person"
             + " and a.withdrawn = 0 and (a.valid_until is null or a.valid_until >= ?))",
-        partnership.value(),
+        partnership,
         day);
   }
 

@@ -1,12 +1,12 @@
 package org.candour.persistence.sql;
 
+import static org.candour.persistence.sql.Sql.code;
+
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.messaging.mail.OutboxRow;
@@ -67,13 +67,14 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   private List<OutboxRow> claim(
       PartnershipId partnership, List<OutboxRow> messageRows, Instant until) {
     if (!messageRows.isEmpty()) {
-      List<Object> values = new ArrayList<>();
-      values.add(messageRows.get(0).mail());
-      values.add(SqlTimestamps.forStorage(until));
+
       sql.update(
           "update outbox set mail = ?, claimed_until = ?, tries = tries + 1 where "
               + in(messageRows),
-          parameters(values, partnership, messageRows.stream().map(OutboxRow::id).toList()));
+          messageRows.get(0).mail(),
+          SqlTimestamps.forStorage(until),
+          partnership,
+          messageRows.stream().map(OutboxRow::id).toList());
     }
     return messageRows;
   }
@@ -86,23 +87,20 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
       PartnershipId partnership, Instant at, String channelCondition) {
     Timestamp now = SqlTimestamps.forComparison(at);
     List<String> mails =
-        sql.query(
+        sql.strings(
             "select distinct mail from outbox where "
                 + WAITING
                 + "<> '' and next_at <= ?"
                 + UNCLAIMED
                 + channelCondition
                 + " order by mail limit 20",
-            row -> row.getString(1),
-            List.of(partnership.value(), now, now));
+            List.of(partnership, now, now));
     for (String mail : mails) {
       // a message has the id of its first row, which only one worker at a time can lock
       boolean locked =
-          !sql.query(
-                  "select id from outbox where partnership = ? and id = ? for update skip locked",
-                  row -> row.getString(1),
-                  List.of(partnership.value(), mail))
-              .isEmpty();
+          sql.exists(
+              "select id from outbox where partnership = ? and id = ? for update skip locked",
+              List.of(partnership, mail));
       List<OutboxRow> messageRows = locked ? lockUnclaimed(partnership, mail, at) : List.of();
       if (!messageRows.isEmpty()) {
         return markAttempted(messageRows, mail);
@@ -119,7 +117,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
         .query(
             "select * from outbox where " + WAITING + "= ?" + UNCLAIMED + " order by id for update",
             SqlOutboxRepository::row,
-            List.of(partnership.value(), mail, SqlTimestamps.forComparison(now)))
+            List.of(partnership, mail, SqlTimestamps.forComparison(now)))
         .stream()
         .filter(row -> !row.nextAt().isAfter(now))
         .toList();
@@ -130,21 +128,20 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
     return sql.query(
         "select * from outbox where " + WAITING + "= ? order by id for update",
         SqlOutboxRepository::row,
-        List.of(partnership.value(), mail));
+        List.of(partnership, mail));
   }
 
   /** Batches one user's pending rows into a message that takes the id of the first. */
   private List<OutboxRow> assembleNext(PartnershipId partnership, Ready ready) {
     List<String> next =
-        sql.query(
+        sql.strings(
             "select o.person from outbox o join person w on w.partnership = o.partnership and"
                 + " w.person = o.person where o.partnership = ? and o.state = 'waiting' and o.mail"
                 + " = '' group by o.person, w.daily having (w.daily = 0 and (max(o.put_at) <= ? or"
                 + " min(o.put_at) <= ?)) or (w.daily = 1 and min(o.put_at) <= ?) order by"
                 + " min(o.put_at), min(o.id) limit 1",
-            row -> row.getString(1),
             List.of(
-                partnership.value(),
+                partnership,
                 SqlTimestamps.forComparison(ready.quiet()),
                 SqlTimestamps.forComparison(ready.longest()),
                 SqlTimestamps.forComparison(ready.daily())));
@@ -157,7 +154,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
                 + WAITING
                 + "= '' and person = ? order by id for update skip locked",
             SqlOutboxRepository::row,
-            List.of(partnership.value(), next.get(0)));
+            List.of(partnership, next.get(0)));
     return waiting.isEmpty() ? List.of() : markAttempted(waiting, waiting.get(0).id());
   }
 
@@ -171,7 +168,11 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
       sql.update(
           "update outbox set state = ?, why = ?, ended_at = ?, claimed_until = null where "
               + in(ids),
-          parameters(List.of(code(how), why, SqlTimestamps.forStorage(at)), partnership, ids));
+          code(how),
+          why,
+          SqlTimestamps.forStorage(at),
+          partnership,
+          ids);
     }
   }
 
@@ -182,7 +183,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
             + " mail = if(mail = '', id, mail) where partnership = ? and state = 'waiting'",
         why,
         SqlTimestamps.forStorage(at),
-        partnership.value());
+        partnership);
   }
 
   @Override
@@ -191,7 +192,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
         "update outbox set why = ?, next_at = ?, claimed_until = null where " + WAITING + "= ?",
         why,
         SqlTimestamps.forStorage(from),
-        partnership.value(),
+        partnership,
         mail);
   }
 
@@ -201,7 +202,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
         "update outbox set next_at = ? where partnership = ? and state = 'waiting'"
             + " and callback = ? and next_at < ?",
         SqlTimestamps.forStorage(until),
-        partnership.value(),
+        partnership,
         callback,
         SqlTimestamps.forStorage(until));
   }
@@ -223,20 +224,19 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
             + channelCondition
             + " order by put_at desc, id limit ?",
         SqlOutboxRepository::row,
-        List.of(partnership.value(), maximum));
+        List.of(partnership, maximum));
   }
 
   @Override
   public boolean requeue(PartnershipId partnership, String mail, Instant now) {
     return AsciiKeys.allValid(mail)
-        && sql.update(
-                "update outbox set state = 'waiting', why = '', tries = 0, next_at = ?, put_at = ?,"
-                    + " ended_at = null where partnership = ? and state = 'failed' and mail = ?",
-                SqlTimestamps.forStorage(now),
-                SqlTimestamps.forStorage(now),
-                partnership.value(),
-                mail)
-            > 0;
+        && sql.changes(
+            "update outbox set state = 'waiting', why = '', tries = 0, next_at = ?, put_at = ?,"
+                + " ended_at = null where partnership = ? and state = 'failed' and mail = ?",
+            SqlTimestamps.forStorage(now),
+            SqlTimestamps.forStorage(now),
+            partnership,
+            mail);
   }
 
   @Override
@@ -247,7 +247,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
             + EMAILS_ONLY
             + " order by id",
         SqlOutboxRepository::row,
-        List.of(partnership.value(), subject, kind, about));
+        List.of(partnership, subject, kind, about));
   }
 
   @Override
@@ -257,7 +257,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
             + EMAILS_ONLY
             + " order by id",
         SqlOutboxRepository::row,
-        List.of(partnership.value(), subject, code(State.SENT)));
+        List.of(partnership, subject, code(State.SENT)));
   }
 
   @Override
@@ -265,7 +265,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
     return sql.query(
         "select * from outbox where partnership = ? and kind = ? and why <> ? order by id",
         SqlOutboxRepository::row,
-        List.of(partnership.value(), kind, without));
+        List.of(partnership, kind, without));
   }
 
   @Override
@@ -275,7 +275,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
             + " 'sent' and kind <> ?)) and not exists (select 1 from meeting m"
             + " where m.partnership = outbox.partnership and m.starts_at >= ?"
             + " and outbox.about = concat(m.body, '/', m.meeting)) order by put_at, id limit ?",
-        partnership.value(),
+        partnership,
         SqlTimestamps.forComparison(before),
         but,
         SqlTimestamps.forComparison(before),
@@ -287,7 +287,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
     return sql.query(
         "select * from outbox where partnership = ? and put_at >= ?" + EMAILS_ONLY,
         SqlOutboxRepository::row,
-        List.of(partnership.value(), SqlTimestamps.forComparison(since)));
+        List.of(partnership, SqlTimestamps.forComparison(since)));
   }
 
   @Override
@@ -295,7 +295,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
     return sql.query(
             "select daily from person where partnership = ? and person = ?",
             row -> row.getBoolean(1),
-            List.of(partnership.value(), person.value()))
+            List.of(partnership, person))
         .contains(true);
   }
 
@@ -304,24 +304,12 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
     sql.update(
         "update person set daily = ? where partnership = ? and person = ?",
         daily,
-        partnership.value(),
-        person.value());
+        partnership,
+        person);
   }
 
   private static String in(List<?> rows) {
     return "partnership = ? and id in (" + Sql.placeholders(rows) + ")";
-  }
-
-  private static Object[] parameters(
-      List<Object> first, PartnershipId partnership, List<String> ids) {
-    List<Object> all = new ArrayList<>(first);
-    all.add(partnership.value());
-    all.addAll(ids);
-    return all.toArray();
-  }
-
-  private static String code(State state) {
-    return state.name().toLowerCase(Locale.ROOT);
   }
 
   private static OutboxRow row(ResultSet row) throws SQLException {
@@ -335,7 +323,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
         SqlTimestamps.read(row, "put_at").orElseThrow(),
         row.getString("mail"),
         row.getInt("tries"),
-        State.valueOf(row.getString("state").toUpperCase(Locale.ROOT)),
+        Sql.constant(State.class, row.getString("state")),
         row.getString("why"),
         SqlTimestamps.read(row, "next_at").orElseThrow(),
         SqlTimestamps.read(row, "ended_at"),

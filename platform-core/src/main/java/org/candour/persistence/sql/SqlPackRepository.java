@@ -25,12 +25,12 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
     sql.update(
         "insert into pack (partnership, id, subject, about, number, person, made_at)"
             + " values (?, ?, ?, ?, ?, ?, ?)",
-        partnership.value(),
+        partnership,
         pack.id(),
         pack.subject(),
         pack.about(),
         pack.number(),
-        pack.person().value(),
+        pack.person(),
         SqlTimestamps.forStorage(pack.made()));
   }
 
@@ -39,7 +39,7 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
     return sql.query(
         "select k.*, k.sent_at from pack k where partnership = ? and subject = ? and about = ? order by number",
         SqlPackRepository::pack,
-        List.of(partnership.value(), subject, about));
+        List.of(partnership, subject, about));
   }
 
   @Override
@@ -47,54 +47,51 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
     int unsent =
         sql.update(
             "update pack set person = ?, made_at = ?, laid = null where partnership = ? and id = ? and sent_at is null",
-            pack.person().value(),
+            pack.person(),
             SqlTimestamps.forStorage(pack.made()),
-            partnership.value(),
+            partnership,
             pack.id());
     if (unsent == 0) {
       throw new WriteConflictException("this pack", new IllegalStateException("already sent"));
     }
     // The files are then unreferenced, and the sweep removes them.
-    sql.update(
-        "delete from pack_copy where partnership = ? and pack = ?", partnership.value(), pack.id());
+    sql.update("delete from pack_copy where partnership = ? and pack = ?", partnership, pack.id());
   }
 
   @Override
   public boolean saveLayout(PartnershipId partnership, PackRow pack, ByteString layout) {
-    return sql.update(
-            "update pack set laid = ? where partnership = ? and id = ? and made_at = ? and laid is null",
-            layout.array(),
-            partnership.value(),
-            pack.id(),
-            SqlTimestamps.forComparison(pack.made()))
-        > 0;
+    return sql.changes(
+        "update pack set laid = ? where partnership = ? and id = ? and made_at = ? and laid is null",
+        layout,
+        partnership,
+        pack.id(),
+        SqlTimestamps.forComparison(pack.made()));
   }
 
   @Override
   public boolean markSent(PartnershipId partnership, String pack, Instant at) {
-    return sql.update(
-            "update pack set sent_at = ? where partnership = ? and id = ? and sent_at is null",
-            SqlTimestamps.forStorage(at),
-            partnership.value(),
-            pack)
-        > 0;
+    return sql.changes(
+        "update pack set sent_at = ? where partnership = ? and id = ? and sent_at is null",
+        SqlTimestamps.forStorage(at),
+        partnership,
+        pack);
   }
 
   @Override
   public void requestCopy(PartnershipId partnership, PackCopyRow copy) {
     sql.update(
         "delete from pack_copy" + WHERE_COPY + " and state = ?",
-        partnership.value(),
+        partnership,
         copy.pack(),
         copy.readers(),
         State.FAILED.name());
     sql.insertNew(
         "insert into pack_copy (partnership, pack, readers, person, asked_at, state, done, parts)"
             + " values (?, ?, ?, ?, ?, ?, 0, 0)",
-        partnership.value(),
+        partnership,
         copy.pack(),
         copy.readers(),
-        copy.person().value(),
+        copy.person(),
         SqlTimestamps.forStorage(copy.asked()),
         State.WAITS.name());
   }
@@ -105,7 +102,7 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
         "select c.*, c.percent, c.failure from pack_copy c where partnership = ? and pack = ?"
             + " order by asked_at desc",
         SqlPackRepository::copy,
-        List.of(partnership.value(), pack));
+        List.of(partnership, pack));
   }
 
   @Override
@@ -115,7 +112,7 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
             + " where c.partnership = k.partnership and c.pack = k.id and c.state = ?)"
             + " order by k.made_at limit ?",
         SqlPackRepository::pack,
-        List.of(partnership.value(), State.WAITS.name(), maximum));
+        List.of(partnership, State.WAITS.name(), maximum));
   }
 
   @Override
@@ -128,7 +125,7 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
         done,
         parts,
         percent,
-        partnership.value(),
+        partnership,
         copy.pack(),
         copy.readers());
   }
@@ -136,29 +133,28 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   @Override
   public boolean end(PartnershipId partnership, PackCopyRow asked, PackCopyRow now) {
     boolean wasPending =
-        sql.update(
-                "delete from pack_copy" + WHERE_COPY + " and asked_at = ? and state = ?",
-                partnership.value(),
-                asked.pack(),
-                asked.readers(),
-                SqlTimestamps.forComparison(asked.asked()),
-                State.WAITS.name())
-            > 0;
+        sql.changes(
+            "delete from pack_copy" + WHERE_COPY + " and asked_at = ? and state = ?",
+            partnership,
+            asked.pack(),
+            asked.readers(),
+            SqlTimestamps.forComparison(asked.asked()),
+            State.WAITS.name());
     return wasPending
         && sql.insertNew(
             "insert into pack_copy (partnership, pack, readers, person, asked_at, state, done,"
                 + " parts, percent, failure, file) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-            partnership.value(),
+            partnership,
             now.pack(),
             now.readers(),
-            now.person().value(),
+            now.person(),
             SqlTimestamps.forStorage(now.asked()),
             now.state().name(),
             now.done(),
             now.parts(),
             now.percent(),
-            now.failure().map(PackFailure::name).orElse(null),
-            now.file().orElse(null));
+            now.failure().map(PackFailure::name),
+            now.file());
   }
 
   private static PackRow pack(ResultSet row) throws SQLException {

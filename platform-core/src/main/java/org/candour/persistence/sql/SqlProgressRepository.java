@@ -31,14 +31,13 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       PartnershipId partnership, CaseRow inCase, List<ReviewProgressRow> reviews) {
     // Deleting by key, not by range, takes no gap locks that would block new cases.
     for (String stored :
-        sql.query(
+        sql.strings(
             "select review from review_progress where partnership = ? and subject = ?",
-            row -> row.getString(1),
-            List.of(partnership.value(), inCase.id()))) {
+            List.of(partnership, inCase.id()))) {
       if (reviews.stream().noneMatch(row -> row.review().equals(stored))) {
         sql.update(
             "delete from review_progress where partnership = ? and subject = ? and review = ?",
-            partnership.value(),
+            partnership,
             inCase.id(),
             stored);
       }
@@ -63,7 +62,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
             + " and (select 1 from review_progress r where r.partnership = c.partnership and r.subject = c.id"
             + " and r.case_tag = c.tag and r.case_calendar = c.reckoned_by limit 1) is null)) order by c.id limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), afterId, JournalWriter.NO_REVIEW, maximum));
+        List.of(partnership, afterId, JournalWriter.NO_REVIEW, maximum));
   }
 
   @Override
@@ -92,13 +91,12 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   public List<String> casesIn(
       PartnershipId partnership, List<ReviewProgressRow.Phase> phases, int maximum) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
-    phases.forEach(phase -> values.add(ProgressColumns.code(phase)));
+    phases.forEach(phase -> values.add(Sql.code(phase)));
     values.add(maximum);
-    return sql.query(
+    return sql.strings(
         "select subject from review_progress force index (review_progress_urgency) where partnership = ? and phase in ("
             + Sql.placeholders(phases)
             + ") limit ?",
-        row -> row.getString(1),
         values);
   }
 
@@ -118,8 +116,8 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
             "review_progress_urgency",
             "r.phase in (?, ?)",
             List.of(
-                ProgressColumns.code(ReviewProgressRow.Phase.INITIAL),
-                ProgressColumns.code(ReviewProgressRow.Phase.FOLLOW_UP)));
+                Sql.code(ReviewProgressRow.Phase.INITIAL),
+                Sql.code(ReviewProgressRow.Phase.FOLLOW_UP)));
     String isOverdue =
         overdue.isEmpty()
             ? "false"
@@ -142,11 +140,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   private static Range inPhase(
       PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase) {
     return new Range(
-        partnership,
-        scope,
-        "review_progress_urgency",
-        "r.phase = ?",
-        List.of(ProgressColumns.code(phase)));
+        partnership, scope, "review_progress_urgency", "r.phase = ?", List.of(Sql.code(phase)));
   }
 
   @Override
@@ -249,11 +243,8 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       return 0;
     }
     List<Object> values = new ArrayList<>();
-    return sql.query(
-            "select count(*)" + matchingCases(partnership, scope, cases, reviews, values),
-            row -> row.getLong(1),
-            values)
-        .get(0);
+    return sql.number(
+        "select count(*)" + matchingCases(partnership, scope, cases, reviews, values), values);
   }
 
   private static boolean isValid(CaseFilter cases, ReviewFilter reviews) {

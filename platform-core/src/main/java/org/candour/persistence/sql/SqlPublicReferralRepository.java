@@ -30,16 +30,16 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
     sql.update(
         "insert into public_referral (partnership, reference, review_type, framework, received_at,"
             + " state, held, fingerprint, email, content, reason) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-        partnership.value(),
+        partnership,
         row.reference(),
         row.type(),
         row.framework(),
         SqlTimestamps.forStorage(row.received()),
         row.state().name(),
         row.held(),
-        fingerprint.array(),
-        email.orElse(null),
-        content.answers().array(),
+        fingerprint,
+        email,
+        content.answers(),
         content.reason());
     addFiles(partnership, row.reference(), content);
   }
@@ -50,13 +50,13 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
         "update public_referral set state = 'WAITING', content = ?, matched = false,"
             + " decided_by = null, decided_at = null, case_id = null"
             + ONE,
-        content.answers().array(),
-        partnership.value(),
+        content.answers(),
+        partnership,
         reference);
     for (ReferralFile file : content.files()) {
       sql.update(
           "delete from file_entry where partnership = ? and file = ?",
-          partnership.value(),
+          partnership,
           file.stored().id());
     }
     addFiles(partnership, reference, content);
@@ -68,8 +68,8 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
         content.files().stream()
             .map(
                 file ->
-                    List.<Object>of(
-                        partnership.value(),
+                    List.of(
+                        partnership,
                         file.stored().id(),
                         reference,
                         file.name(),
@@ -77,8 +77,7 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
                         file.stored().length(),
                         file.hash(),
                         file.stored().sealed()))
-            .toList(),
-        "");
+            .toList());
   }
 
   @Override
@@ -117,7 +116,7 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
             + condition
             + " order by received_at, reference",
         SqlPublicReferralRepository::row,
-        List.of(partnership.value(), value));
+        List.of(partnership, value));
   }
 
   private static PublicReferralRow row(ResultSet row) throws SQLException {
@@ -163,7 +162,7 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
     return sql.queryFirst(
         "select email from public_referral" + ONE + " and email is not null",
         row -> row.getString(1),
-        List.of(partnership.value(), reference));
+        List.of(partnership, reference));
   }
 
   @Override
@@ -173,12 +172,12 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
         "update public_referral set state = 'ACCEPTED', content = null,"
             + " decided_by = ?, decided_at = ?, case_id = ?"
             + ONE,
-        decided.by().value(),
+        decided.by(),
         SqlTimestamps.forStorage(decided.at()),
-        decided.caseId().orElse(null),
-        partnership.value(),
+        decided.caseId(),
+        partnership,
         reference);
-    sql.update("delete" + FILES, partnership.value(), reference);
+    sql.update("delete" + FILES, partnership, reference);
   }
 
   @Override
@@ -191,16 +190,16 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
         "update public_referral set state = 'DECLINED', decided_by = ?, decided_at = ?, reason = ?,"
             + " fingerprint = null"
             + ONE,
-        decided.by().value(),
+        decided.by(),
         SqlTimestamps.forStorage(decided.at()),
         reason,
-        partnership.value(),
+        partnership,
         reference);
   }
 
   @Override
   public void hold(PartnershipId partnership, String reference, boolean held) {
-    sql.update("update public_referral set held = ?" + ONE, held, partnership.value(), reference);
+    sql.update("update public_referral set held = ?" + ONE, held, partnership, reference);
   }
 
   @Override
@@ -215,10 +214,10 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
             + " email = if(?, null, email)"
             + ONE
             + " and content is not null",
-        answers.array(),
+        answers,
         reason,
         dropEmail,
-        partnership.value(),
+        partnership,
         reference);
   }
 
@@ -254,7 +253,7 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
             + " and r.email is not null and not exists (select 1 from outbox o"
             + " where o.partnership = r.partnership and o.state = 'waiting'"
             + " and o.about = r.reference and o.put_at >= ?)",
-        partnership.value(),
+        partnership,
         SqlTimestamps.forComparison(staleBefore));
   }
 }

@@ -42,10 +42,6 @@ public record SqlQueueTotalsRepository(Sql sql) implements QueueTotalsRepository
   }
 
   private long count(String rows) {
-    return sql.query(
-            "select count(*) from partnership p straight_join " + rows,
-            row -> row.getLong(1),
-            List.of())
-        .get(0);
+    return sql.number("select count(*) from partnership p straight_join " + rows, List.of());
   }
 }

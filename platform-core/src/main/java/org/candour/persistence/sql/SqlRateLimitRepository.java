@@ -22,7 +22,7 @@ public record SqlRateLimitRepository(Sql sql) implements RateLimitRepository {
                 + " greatest(full_at, utc_timestamp(6))) where bucket = ?"
                 + " and full_at <= timestampadd(microsecond, ?, utc_timestamp(6))",
             micros,
-            bucket.array(),
+            bucket,
             spare);
     return taken > 0 ? Optional.empty() : waitOrCreate(bucket, spare, micros);
   }
@@ -37,12 +37,12 @@ public record SqlRateLimitRepository(Sql sql) implements RateLimitRepository {
             "select timestampdiff(microsecond, utc_timestamp(6), full_at) from pace"
                 + " where bucket = ?",
             row -> Duration.ofNanos(1_000 * row.getLong(1)),
-            List.of(bucket.array()));
+            List.of(bucket));
     if (full.isEmpty()) {
       sql.update(
           "insert into pace (bucket, full_at)"
               + " values (?, timestampadd(microsecond, ?, utc_timestamp(6)))",
-          bucket.array(),
+          bucket,
           micros);
     }
     return full.map(until -> until.minusNanos(1_000 * spare));
@@ -53,7 +53,7 @@ public record SqlRateLimitRepository(Sql sql) implements RateLimitRepository {
     sql.update(
         "update pace set full_at = timestampadd(microsecond, ?, full_at) where bucket = ?",
         -micros(refillInterval),
-        bucket.array());
+        bucket);
   }
 
   @Override

@@ -22,7 +22,7 @@ public record SqlReferralAccessRepository(Sql sql) implements ReferralAccessRepo
               + " join case_exclusion x on x.partnership = r.partnership and x.case_id = r.case_id"
               + IN_STATE,
           SqlReferralAccessRepository::exclusion,
-          List.of(partnership.value(), state.name()));
+          List.of(partnership, state.name()));
     }
     return sql.query(
         "select r.reference, x.person, x.case_id from referral_match m straight_join"
@@ -33,7 +33,7 @@ public record SqlReferralAccessRepository(Sql sql) implements ReferralAccessRepo
             + " public_referral r on c.partnership = r.partnership and c.referral = r.reference"
             + IN_STATE,
         SqlReferralAccessRepository::exclusion,
-        List.of(partnership.value(), state.name(), partnership.value(), state.name()));
+        List.of(partnership, state.name(), partnership, state.name()));
   }
 
   @Override
@@ -43,7 +43,7 @@ public record SqlReferralAccessRepository(Sql sql) implements ReferralAccessRepo
             + " public_referral r on c.partnership = r.partnership and c.referral = r.reference"
             + " where c.partnership = ? and r.state in ('WAITING', 'DECLINED')",
         SqlReferralAccessRepository::exclusion,
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   private static Exclusion exclusion(ResultSet row) throws SQLException {
@@ -57,24 +57,21 @@ public record SqlReferralAccessRepository(Sql sql) implements ReferralAccessRepo
         "select reference, received_at from public_referral force index (public_referral_oldest)"
             + " where partnership = ? and state = 'WAITING' order by received_at, reference limit ?",
         row -> new Waiting(row.getString(1), SqlTimestamps.read(row, 2).orElseThrow()),
-        List.of(partnership.value(), maximum));
+        List.of(partnership, maximum));
   }
 
   @Override
   public List<String> unmatched(PartnershipId partnership) {
-    return sql.query(
+    return sql.strings(
         "select reference from public_referral where partnership = ? and matched = false"
             + " and state in ('WAITING', 'DECLINED')",
-        row -> row.getString(1),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
   public List<String> casesWithExclusions(PartnershipId partnership) {
-    return sql.query(
-        "select distinct case_id from case_exclusion where partnership = ?",
-        row -> row.getString(1),
-        List.of(partnership.value()));
+    return sql.strings(
+        "select distinct case_id from case_exclusion where partnership = ?", List.of(partnership));
   }
 
   @Override
@@ -90,7 +87,7 @@ public record SqlReferralAccessRepository(Sql sql) implements ReferralAccessRepo
   public void markMatched(PartnershipId partnership, String reference) {
     sql.update(
         "update public_referral set matched = true where partnership = ? and reference = ?",
-        partnership.value(),
+        partnership,
         reference);
   }
 

@@ -24,21 +24,21 @@ public record SqlReferralDraftRepository(Sql sql) implements ReferralDraftReposi
         "insert into referral_draft (partnership, id, owner, person, used_at, kept_until, room, content)"
             + " values (?, ?, ?, ?, ?, ?, ?, ?) on duplicate key update used_at = values(used_at),"
             + " kept_until = values(kept_until), room = values(room), content = values(content)",
-        partnership.value(),
+        partnership,
         row.id(),
-        row.owner().array(),
+        row.owner(),
         row.person(),
         now,
         row.until(),
         row.room(),
-        row.content().array());
+        row.content());
     // File maintenance goes by this column in every release, so none takes a file from a live
     // draft.
     for (String file : files(partnership, row.id())) {
       sql.update(
           "update attached_file set begun_at = ? where partnership = ? and id = ?",
           row.until().minus(FileRow.ABANDONED_AFTER),
-          partnership.value(),
+          partnership,
           file);
     }
   }
@@ -49,7 +49,7 @@ public record SqlReferralDraftRepository(Sql sql) implements ReferralDraftReposi
         ? sql.queryFirst(
             "select *" + DRAFTS + " and id = ? for update",
             SqlReferralDraftRepository::row,
-            List.of(partnership.value(), id))
+            List.of(partnership, id))
         : Optional.empty();
   }
 
@@ -60,28 +60,27 @@ public record SqlReferralDraftRepository(Sql sql) implements ReferralDraftReposi
             + DRAFTS
             + " and owner = ? and kept_until > ? order by kept_until desc, id limit 50",
         SqlReferralDraftRepository::row,
-        List.of(partnership.value(), owner.array(), SqlTimestamps.forComparison(now)));
+        List.of(partnership, owner, SqlTimestamps.forComparison(now)));
   }
 
   @Override
   public List<String> expired(PartnershipId partnership, Instant now, int maximum) {
-    return sql.query(
+    return sql.strings(
         "select id" + DRAFTS + " and kept_until <= ? limit ?",
-        row -> row.getString(1),
-        List.of(partnership.value(), SqlTimestamps.forComparison(now), maximum));
+        List.of(partnership, SqlTimestamps.forComparison(now), maximum));
   }
 
   @Override
   public boolean delete(PartnershipId partnership, String id) {
     release(partnership, id);
-    return sql.update("delete" + DRAFTS + " and id = ?", partnership.value(), id) > 0;
+    return sql.changes("delete" + DRAFTS + " and id = ?", partnership, id);
   }
 
   @Override
   public void hold(PartnershipId partnership, String draft, String file, long length) {
     sql.update(
         "insert into referral_draft_file (partnership, file, draft, length) values (?, ?, ?, ?)",
-        partnership.value(),
+        partnership,
         file,
         draft,
         length);
@@ -89,40 +88,36 @@ public record SqlReferralDraftRepository(Sql sql) implements ReferralDraftReposi
 
   @Override
   public List<String> files(PartnershipId partnership, String draft) {
-    return sql.query(
+    return sql.strings(
         "select f.file from referral_draft_file f join attached_file a"
             + " on a.partnership = f.partnership and a.id = f.file"
             + " where f.partnership = ? and f.draft = ?",
-        row -> row.getString(1),
-        List.of(partnership.value(), draft));
+        List.of(partnership, draft));
   }
 
   @Override
   public void release(PartnershipId partnership, String draft) {
-    sql.update("delete" + FILES + " and draft = ?", partnership.value(), draft);
+    sql.update("delete" + FILES + " and draft = ?", partnership, draft);
   }
 
   @Override
   public boolean eraseFile(PartnershipId partnership, String file) {
-    return sql.update("delete" + FILES + " and file = ?", partnership.value(), file) > 0
-        && sql.update(
-                "update attached_file set sealed_key = null where partnership = ? and id = ?",
-                partnership.value(),
-                file)
-            > 0;
+    return sql.changes("delete" + FILES + " and file = ?", partnership, file)
+        && sql.changes(
+            "update attached_file set sealed_key = null where partnership = ? and id = ?",
+            partnership,
+            file);
   }
 
   @Override
   public long used(PartnershipId partnership, Kind kind, String person, Instant since) {
-    return sql.query(
-            "select coalesce(sum("
-                + (kind == Kind.ANSWERS ? "d.room" : "f.length")
-                + "), 0)"
-                + uses(kind)
-                + " and d.used_at >= ?",
-            row -> row.getLong(1),
-            List.of(partnership.value(), person, SqlTimestamps.forComparison(since)))
-        .get(0);
+    return sql.number(
+        "select coalesce(sum("
+            + (kind == Kind.ANSWERS ? "d.room" : "f.length")
+            + "), 0)"
+            + uses(kind)
+            + " and d.used_at >= ?",
+        List.of(partnership, person, SqlTimestamps.forComparison(since)));
   }
 
   @Override
@@ -132,7 +127,7 @@ public record SqlReferralDraftRepository(Sql sql) implements ReferralDraftReposi
             + uses(kind)
             + " and d.used_at < ? order by d.used_at",
         row -> new Use(row.getString(1), row.getLong(2)),
-        List.of(partnership.value(), person, SqlTimestamps.forComparison(since)));
+        List.of(partnership, person, SqlTimestamps.forComparison(since)));
   }
 
   private static String uses(Kind kind) {

@@ -72,7 +72,7 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
     return sql.queryFirst(
         "select summary, " + COLUMNS + " from public_release where partnership = ? and id = ?",
         row -> release(row, files),
-        List.of(partnership.value(), id));
+        List.of(partnership, id));
   }
 
   private List<ReleaseRow.PublicFile> files(PartnershipId partnership, String id) {
@@ -86,7 +86,7 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
                 row.getString("media_type"),
                 row.getString("extension"),
                 row.getLong("length")),
-        List.of(partnership.value(), id));
+        List.of(partnership, id));
   }
 
   @Override
@@ -96,7 +96,7 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
             + COLUMNS
             + " from public_release where partnership = ? order by published_on desc, id desc",
         row -> release(row, List.of()),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   private static ReleaseRow release(ResultSet row, List<ReleaseRow.PublicFile> files)
@@ -126,18 +126,18 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
             new PageSetting(
                 new PersonId(row.getString("turned_on_by")),
                 SqlTimestamps.read(row, "turned_on_at").orElseThrow()),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
   public void setPage(PartnershipId partnership, Optional<PageSetting> setting) {
-    sql.update("delete from public_page where partnership = ?", partnership.value());
+    sql.update("delete from public_page where partnership = ?", partnership);
     setting.ifPresent(
         on ->
             sql.update(
                 "insert into public_page (partnership, turned_on_by, turned_on_at) values (?, ?, ?)",
-                partnership.value(),
-                on.by().value(),
+                partnership,
+                on.by(),
                 SqlTimestamps.forStorage(on.since())));
   }
 }

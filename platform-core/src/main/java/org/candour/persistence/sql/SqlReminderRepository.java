@@ -38,7 +38,7 @@ public record SqlReminderRepository(Sql sql) implements ReminderRepository {
             + " order by d.due_at, d.subject, d.line",
         SqlReminderRepository::deadline,
         List.of(
-            partnership.value(),
+            partnership,
             SqlTimestamps.forComparison(from),
             SqlTimestamps.forComparison(before),
             DueRow.AIM));
@@ -56,7 +56,7 @@ public record SqlReminderRepository(Sql sql) implements ReminderRepository {
       PartnershipId partnership, List<Task.Kind> kinds, Instant before) {
     List<Object> values =
         new ArrayList<>(List.of(partnership.value(), SqlTimestamps.forComparison(before)));
-    kinds.forEach(kind -> values.add(ProgressColumns.code(kind)));
+    kinds.forEach(kind -> values.add(Sql.code(kind)));
     return sql.query(
         SqlTaskRepository.SELECT
             + ", c.reference, c.about from open_task r"
@@ -75,7 +75,7 @@ public record SqlReminderRepository(Sql sql) implements ReminderRepository {
             + SqlActionRepository.OPEN
             + " order by last_day, case_id, action",
         row -> SqlActionRepository.action(row, Optional.empty()),
-        List.of(partnership.value(), before));
+        List.of(partnership, before));
   }
 
   @Override
@@ -86,7 +86,7 @@ public record SqlReminderRepository(Sql sql) implements ReminderRepository {
             + " where n.partnership = ? and n.due_on < ? and n.done = 0"
             + " order by n.due_on, n.subject, n.about",
         SqlNoteQueries::note,
-        List.of(partnership.value(), before));
+        List.of(partnership, before));
   }
 
   @Override

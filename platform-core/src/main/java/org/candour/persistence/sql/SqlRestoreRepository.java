@@ -24,8 +24,7 @@ public record SqlRestoreRepository(Sql sql) implements RestoreRepository {
 
   /** Returns whether a restore was interrupted. */
   public boolean hasInterruptedRestore() {
-    return !sql.query("select id from restored where not whole", row -> row.getString(1), List.of())
-        .isEmpty();
+    return sql.exists("select id from restored where not whole", List.of());
   }
 
   @Override

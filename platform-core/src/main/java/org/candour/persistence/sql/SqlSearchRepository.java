@@ -29,10 +29,9 @@ public record SqlSearchRepository(Sql sql) implements SearchRepository {
     }
     String anyGroup = "(" + String.join(" or ", conditions) + ")";
     return Set.copyOf(
-        sql.query(
+        sql.strings(
             "select distinct subject from personal_value where partnership = ? and length(content) <= ? and "
                 + anyGroup,
-            row -> row.getString(1),
             values));
   }
 
@@ -41,7 +40,7 @@ public record SqlSearchRepository(Sql sql) implements SearchRepository {
     return sql.query(
         "select * from own_note where partnership = ? and person = ? order by subject, about",
         SqlNoteQueries::note,
-        List.of(partnership.value(), author.value()));
+        List.of(partnership, author.value()));
   }
 
   @Override
@@ -49,7 +48,7 @@ public record SqlSearchRepository(Sql sql) implements SearchRepository {
     return sql.query(
         "select * from minutes_text where partnership = ? order by body, meeting, part",
         SqlDraftMinutesQueries::row,
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
@@ -67,9 +66,7 @@ public record SqlSearchRepository(Sql sql) implements SearchRepository {
   public List<String> agenciesWithDrafts(PartnershipId partnership, AccessScope scope) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String accessible = new CaseAccessSql(partnership, scope).and("h.subject", values);
-    return sql.query(
-        "select distinct h.agency from half_return h where h.partnership = ?" + accessible,
-        row -> row.getString(1),
-        values);
+    return sql.strings(
+        "select distinct h.agency from half_return h where h.partnership = ?" + accessible, values);
   }
 }

@@ -35,8 +35,7 @@ public record SqlSurveyRepository(Sql sql) implements SurveyRepository {
                 link.survey(),
                 hash.array(),
                 link.recipient(),
-                SqlTimestamps.forStorage(link.expires()))),
-        "");
+                SqlTimestamps.forStorage(link.expires()))));
   }
 
   @Override
@@ -51,7 +50,7 @@ public record SqlSurveyRepository(Sql sql) implements SurveyRepository {
                     SurveyAudience.valueOf(row.getString("audience"))),
                 row.getLong("recipient"),
                 SqlTimestamps.read(row, "expires_at").orElseThrow()),
-        List.of(partnership.value(), hash.array()));
+        List.of(partnership, hash));
   }
 
   @Override
@@ -67,8 +66,7 @@ public record SqlSurveyRepository(Sql sql) implements SurveyRepository {
             .map(
                 answer ->
                     values(partnership, survey, answer.id(), answer.question(), answer.answer()))
-            .toList(),
-        "");
+            .toList());
   }
 
   @Override

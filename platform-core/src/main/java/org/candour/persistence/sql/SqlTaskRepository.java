@@ -86,7 +86,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     if (derive(partnership, caseId, tasks)) {
       sql.update(
           "update review_case set tasks_digest = null where partnership = ? and id = ?",
-          partnership.value(),
+          partnership,
           caseId);
     }
   }
@@ -100,7 +100,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
         sql.query(
             SELECT + " from open_task r where partnership = ? and subject = ?",
             TaskColumns::task,
-            List.of(partnership.value(), caseId));
+            List.of(partnership, caseId));
     Set<String> wanted = tasks.stream().map(Task::code).collect(Collectors.toSet());
     List<Task> gone = stored.stream().filter(task -> !wanted.contains(task.code())).toList();
     if (!gone.isEmpty()) {
@@ -130,17 +130,17 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   public void markCurrent(PartnershipId partnership, String caseId) {
     sql.update(
         "update review_case set tasks_tag = tag where partnership = ? and id = ?",
-        partnership.value(),
+        partnership,
         caseId);
   }
 
   @Override
   public List<String> dependingOnPeople(PartnershipId partnership) {
-    return sql.query(
+    return sql.strings(
         "select distinct subject from open_task where partnership = ?"
             + " and (owes like 'person:%' or owes like 'family-contact:%' or owes like 'agency:%'"
             + " or purpose = 'appoint_members') order by subject",
-        row -> row.getString(1), List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
@@ -148,8 +148,6 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     if (caseIds.isEmpty()) {
       return Map.of();
     }
-    List<Object> values = new ArrayList<>(List.of(partnership.value()));
-    values.addAll(caseIds);
     return sql
         .query(
             SELECT
@@ -157,7 +155,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
                 + Sql.placeholders(caseIds)
                 + ")",
             row -> Map.entry(row.getString("subject"), TaskColumns.task(row)),
-            values)
+            List.of(partnership, caseIds))
         .stream()
         .collect(
             Collectors.groupingBy(
@@ -225,7 +223,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       List<Task.Kind> kinds,
       Instant now,
       int maximum) {
-    Object[] codes = kinds.stream().map(ProgressColumns::code).toArray();
+    Object[] codes = kinds.stream().map(Sql::code).toArray();
     return own(
             partnership,
             scope,

@@ -4,7 +4,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,20 +30,19 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
     return sql.query(
         "select key_id, encoded from head_key where partnership = ? order by key_id",
         row -> new VerificationKey(row.getString(1), ByteString.of(row.getBytes(2))),
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
   public boolean addKey(PartnershipId partnership, VerificationKey key, Instant at) {
     return keys(partnership).stream().noneMatch(key::equals)
-        && sql.update(
-                "insert into head_key (partnership, key_id, encoded, known_since)"
-                    + " values (?, ?, ?, ?)",
-                partnership.value(),
-                key.id(),
-                key.encoded().array(),
-                SqlTimestamps.forStorage(at))
-            > 0;
+        && sql.changes(
+            "insert into head_key (partnership, key_id, encoded, known_since)"
+                + " values (?, ?, ?, ?)",
+            partnership,
+            key.id(),
+            key.encoded(),
+            SqlTimestamps.forStorage(at));
   }
 
   @Override
@@ -53,7 +51,7 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
         "select text, signature from signed_head where partnership = ?"
             + " order by counter desc limit 1",
         SqlTreeHeadRepository::head,
-        List.of(partnership.value()));
+        List.of(partnership));
   }
 
   @Override
@@ -62,7 +60,7 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
         "select text, signature from signed_head where partnership = ? and counter > ?"
             + " order by counter limit ?",
         SqlTreeHeadRepository::head,
-        List.of(partnership.value(), counter, maximum));
+        List.of(partnership, counter, maximum));
   }
 
   private static SignedTreeHead head(ResultSet row) throws SQLException {
@@ -78,7 +76,7 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
             + " group by kind, id) n on n.kind = l.kind and n.id = l.id and n.newest = l.counter"
             + " where l.partnership = ?",
         SqlTreeHeadRepository::leaf,
-        List.of(partnership.value(), partnership.value()));
+        List.of(partnership, partnership));
   }
 
   static MerkleLeaf leaf(ResultSet row) throws SQLException {
@@ -102,27 +100,26 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
     sql.update(
         "insert into signed_head (partnership, counter, key_id, made_at, text, signature)"
             + " values (?, ?, ?, ?, ?, ?)",
-        partnership.value(),
+        partnership,
         head.counter(),
         head.key(),
         SqlTimestamps.forStorage(head.made()),
-        ByteString.utf8(head.text()).array(),
-        signed.signature().array());
+        ByteString.utf8(head.text()),
+        signed.signature());
     sql.insert(
         LEAF,
         anew.stream()
             .map(
                 leaf ->
-                    List.<Object>of(
-                        partnership.value(),
+                    List.of(
+                        partnership,
                         head.counter(),
                         leaf.kind().code(),
                         leaf.id(),
                         leaf.sequence(),
                         leaf.hash().array(),
                         leaf.entries().array()))
-            .toList(),
-        "");
+            .toList());
   }
 
   @Override
@@ -146,15 +143,12 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
   }
 
   private List<String> erasedIn(PartnershipId partnership, List<String> subjects) {
-    List<Object> asked = new ArrayList<>(List.of(partnership.value()));
-    asked.addAll(subjects);
-    return sql.query(
+    return sql.strings(
         "select concat(subject, ' ', id) from personal_value where partnership = ?"
             + " and erased_at is not null"
             + (subjects.isEmpty() ? "" : " and subject in (" + Sql.placeholders(subjects) + ")")
             + " order by subject, id",
-        row -> row.getString(1),
-        asked);
+        List.of(partnership, subjects));
   }
 
   @Override
@@ -165,7 +159,7 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
             + " straight_join journal_entry e force index (journal_entry_hash) on e.subject = m.subject and e.place = m.place"
             + " where e.partnership = ? order by m.subject",
         row -> new End(row.getString(1), row.getLong(2), ByteString.of(row.getBytes(3))),
-        List.of(partnership.value(), partnership.value()));
+        List.of(partnership, partnership));
   }
 
   @Override
@@ -174,9 +168,7 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
     if (subjects.isEmpty()) {
       return links;
     }
-    List<Object> asked = new ArrayList<>(List.of(partnership.value()));
-    asked.addAll(subjects);
-    String each = String.join(", ", Collections.nCopies(subjects.size(), "?"));
+    String each = Sql.placeholders(subjects);
     sql.query(
             "select subject, place, previous_hash, hash from journal_entry where partnership = ?"
                 + " and subject in ("
@@ -189,7 +181,7 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
                         row.getLong(2),
                         ByteString.of(row.getBytes(3)),
                         ByteString.of(row.getBytes(4)))),
-            asked)
+            List.of(partnership, subjects))
         .forEach(e -> links.computeIfAbsent(e.getKey(), s -> new ArrayList<>()).add(e.getValue()));
     return links;
   }

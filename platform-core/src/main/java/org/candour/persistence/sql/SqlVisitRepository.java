@@ -43,8 +43,8 @@ public record SqlVisitRepository(Sql sql) implements VisitRepository {
         "job_visit (partnership, job, last_write, revision, clock_offset_seconds, visited_at,"
             + " next_at, build)",
         List.of(
-            List.<Object>of(
-                partnership.value(),
+            List.of(
+                partnership,
                 job,
                 SqlTimestamps.forStorage(visit.seen().lastWrite()),
                 visit.seen().revision(),

@@ -44,7 +44,7 @@ final class TaskColumns {
         task.step(),
         task.owner().code(),
         broadKind(task.kind()),
-        ProgressColumns.code(task.kind()),
+        Sql.code(task.kind()),
         fit(task.owner().name()),
         fit(task.name()),
         task.timing().since(),
@@ -76,7 +76,7 @@ final class TaskColumns {
   private static Task.Kind kind(ResultSet row) throws SQLException {
     String purpose = row.getString("purpose");
     if (!purpose.isEmpty()) {
-      return ProgressColumns.constant(Task.Kind.class, purpose);
+      return Sql.constant(Task.Kind.class, purpose);
     }
     return switch (row.getString("kind")) {
       case "return" -> Task.Kind.RETURN;
