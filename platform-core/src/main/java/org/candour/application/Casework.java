@@ -277,7 +277,7 @@ public class Casework {
   /** Returns the service for changes to one agency's request. */
   @Produces
   public ReturnChangeService returnChanges() {
-    return new ReturnChangeService(runner, queries);
+    return new ReturnChangeService(runner);
   }
 
   /** Returns the service for the actions that follow reviews. */

@@ -278,14 +278,4 @@ final class JournalVerifier {
   long values() {
     return presentValues.size();
   }
-
-  /** Returns the last hash of the chain. */
-  ByteString last() {
-    return previous;
-  }
-
-  /** Returns the Merkle root of its entries. */
-  ByteString root() {
-    return tree.root();
-  }
 }

@@ -74,6 +74,14 @@ public record CaseCommandHandler(CommandContext context) {
     return context.openCase(opened.row().reference());
   }
 
+  public UpdatedCase append(RequestContext.OpenedCase opened, JournalEvent event) {
+    return append(opened, List.of(event));
+  }
+
+  public UpdatedCase append(RequestContext.OpenedCase opened, List<JournalEvent> events) {
+    return append(opened.row(), opened.journal(), events);
+  }
+
   /** Appends the events if the engine accepts them, and otherwise rolls back. */
   public UpdatedCase append(
       CaseRow row, PartnershipData.StoredJournal journal, List<JournalEvent> events) {
@@ -162,7 +170,7 @@ public record CaseCommandHandler(CommandContext context) {
   }
 
   private UpdatedCase reloaded(CaseRow row) {
-    LoadedCase loaded = context.data().cases().load(row.id(), context.now());
+    LoadedCase loaded = context.load(row.id());
     return new UpdatedCase(
         row, loaded.journal().entries(), loaded.assessment(), loaded.journal().head());
   }
@@ -279,7 +287,7 @@ public record CaseCommandHandler(CommandContext context) {
     JournalEvent event = events.get(0);
     if (event instanceof DecisionEvent.Agreed agreed && agreed.agreedEvent().isPresent()) {
       // the agreement of the last required member also records the body's decision
-      LoadedCase loaded = context.data().cases().load(row, context.now());
+      LoadedCase loaded = context.load(row);
       for (JournalEvent act :
           MemberResponses.completedBy(
               agreed, context.person(), loaded.caseFile(), loaded.assessment())) {

@@ -26,8 +26,8 @@ public record CaseLinkHandler(RequestContext request) {
     // A referral may be a past event, but its links are made now.
     CaseCommandHandler handler =
         new CaseCommandHandler(new CommandContext(request, CommandOptions.now()));
-    handler.append(opened.row(), opened.journal(), List.of(event(command, other)));
-    handler.append(other.row(), other.journal(), List.of(event(command, opened)));
+    handler.append(opened, event(command, other));
+    handler.append(other, event(command, opened));
   }
 
   /** Links a case that this transaction has created, and returns it as it then is. */

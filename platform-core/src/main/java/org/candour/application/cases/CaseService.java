@@ -67,7 +67,6 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
       TenantUser user, ReferralCommand.Refer command, CommandOptions options) {
     return queries.find(
         user,
-        ReadKind.CASE,
         request ->
             forecast(
                 new CommandContext(request, options),
@@ -217,7 +216,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
   }
 
   private static Receipt withCase(RequestContext request, CaseCommandHandler.UpdatedCase updated) {
-    request.accessLog().logAccess(request.caller(), ReadKind.CASE, updated.row().id());
+    request.logAccess(ReadKind.CASE, updated.row().id());
     return Receipt.of(viewOf(request, updated));
   }
 
@@ -234,7 +233,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
     if (!followUp.after(context, updated.row(), updated.assessment())) {
       return updated;
     }
-    LoadedCase now = context.data().cases().load(updated.row().id(), context.now());
+    LoadedCase now = context.load(updated.row().id());
     return new CaseCommandHandler.UpdatedCase(
         updated.row(), now.journal().entries(), now.assessment(), now.journal().head());
   }
@@ -266,7 +265,6 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
   public Optional<CaseView> view(TenantUser user, String reference, Instant asKnownAt) {
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         reference,
         (request, opened) ->
             Optional.of(new CaseViewBuilder(request).ofCase(opened, Optional.of(asKnownAt))));
@@ -274,7 +272,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
 
   /** Returns the caller's current view of a case that they have opened. */
   public static CaseView currentView(RequestContext request, RequestContext.OpenedCase opened) {
-    return new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    return new CaseViewBuilder(request).ofCase(opened);
   }
 
   /** Assembles a paper of a review on demand, and logs the access or its refusal. */

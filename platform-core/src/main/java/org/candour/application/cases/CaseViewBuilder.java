@@ -194,6 +194,10 @@ public record CaseViewBuilder(RequestContext request) {
     return ofCase(opened.row().id(), opened.journal(), assessment, opened.assessment());
   }
 
+  public CaseView ofCase(RequestContext.OpenedCase opened) {
+    return ofCase(opened, Optional.empty());
+  }
+
   /**
    * Returns a referral as the case that it would open, with nothing hidden and nothing to do. Does
    * not check access.

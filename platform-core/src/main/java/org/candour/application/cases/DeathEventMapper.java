@@ -16,34 +16,29 @@ import org.candour.engine.cases.DeathEntries;
 record DeathEventMapper(CommandContext context, CaseRow row) {
   List<JournalEvent> eventsFor(FamilyCommand.RecordDeath death) {
     DeathEntries entries = entries();
-    entries
-        .refusal(death.member(), death.diedOn(), death.kind(), context.happened())
-        .ifPresent(DeathEventMapper::refuse);
+    RollbackException.refuseIfAny(
+        entries.refusal(death.member(), death.diedOn(), death.kind(), context.happened()));
     return entries.record(death.member(), death.diedOn(), death.kind());
   }
 
   List<JournalEvent> eventsFor(FamilyCommand.WithdrawDeath withdrawal) {
     DeathEntries entries = entries();
-    entries.withdrawalRefusal(withdrawal.member()).ifPresent(DeathEventMapper::refuse);
+    RollbackException.refuseIfAny(entries.withdrawalRefusal(withdrawal.member()));
     return entries.withdraw(withdrawal.member());
   }
 
   /** Checks authority first, because the other refusals reveal who has died, and when. */
   private DeathEntries entries() {
     if (!context.caller().inBusinessUnit()) {
-      refuse(
+      throw RollbackException.refused(
           Reason.authority("Only the business unit can record or withdraw a death.")
               .withRemedy("Tell the business unit what has happened."));
     }
-    LoadedCase loaded = context.data().cases().load(row, context.now());
+    LoadedCase loaded = context.load(row);
     Framework framework =
         JournalWriter.newest(loaded.assessment())
             .flatMap(review -> context.data().history().version(review.version()))
             .orElseThrow();
     return new DeathEntries(framework, loaded.assessment(), loaded.caseFile().journal());
-  }
-
-  private static void refuse(Reason reason) {
-    throw RollbackException.refused(reason);
   }
 }

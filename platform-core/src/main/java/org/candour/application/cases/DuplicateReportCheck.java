@@ -31,7 +31,7 @@ final class DuplicateReportCheck implements CaseListener {
       if (row.id().equals(caseId)) {
         continue;
       }
-      LoadedCase other = context.data().cases().load(row, context.now());
+      LoadedCase other = context.load(row);
       if (PeriodReportStatus.of(other.assessment(), other.journal().entries())
           .filter(existing -> existing.period().equals(report.period()))
           .isPresent()) {

@@ -42,9 +42,7 @@ final class ListedCaseCheck implements CaseListener {
         }
       }
     }
-    if (!reasons.isEmpty()) {
-      throw RollbackException.refused(reasons);
-    }
+    RollbackException.refuseIfAny(reasons);
   }
 
   private static boolean isOpenCase(RequestContext request, String reference) {

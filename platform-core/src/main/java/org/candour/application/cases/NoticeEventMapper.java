@@ -40,22 +40,18 @@ record NoticeEventMapper(CommandContext context, CaseRow row) {
   }
 
   private static void refuseAlreadySent(NoticeView noticeView) {
-    refuse(
+    throw RollbackException.refused(
         Reason.integrity("step", "“" + noticeView.name() + "” is already being sent.")
             .withRemedy("Check the email log for any that were not delivered."));
   }
 
   private static void refuseUnreachable(NoticeView noticeView) {
-    refuse(
+    throw RollbackException.refused(
         Reason.integrity(
                 "step",
                 "There is no email address for " + Sentence.or(noticeView.manualRecipients()) + ".")
             .withRemedy(
                 "Add a work email address, or notify them yourself and record that you"
                     + " have done so."));
-  }
-
-  private static void refuse(Reason reason) {
-    throw RollbackException.refused(reason);
   }
 }

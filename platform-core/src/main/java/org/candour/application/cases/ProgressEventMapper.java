@@ -70,7 +70,7 @@ record ProgressEventMapper(CommandContext context, CaseRow row) {
     if (context.options().allowsGaps() || context.options().basis() == EntryBasis.REPORT) {
       return;
     }
-    LoadedCase loaded = context.data().cases().load(row, context.now());
+    LoadedCase loaded = context.load(row);
     boolean publishes =
         loaded
             .assessment()

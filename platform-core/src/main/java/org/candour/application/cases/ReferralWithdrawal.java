@@ -55,8 +55,7 @@ record ReferralWithdrawal(
     if (context.caller().inBusinessUnit()) {
       events.addAll(merge.undoing());
     }
-    CaseCommandHandler.UpdatedCase updated =
-        new CaseCommandHandler(context).append(opened.row(), opened.journal(), events);
+    CaseCommandHandler.UpdatedCase updated = new CaseCommandHandler(context).append(opened, events);
     // Checked last, because it reveals what the entry is.
     if (!context.caller().inBusinessUnit()) {
       throw RollbackException.refused(
@@ -99,12 +98,7 @@ record ReferralWithdrawal(
               PublicReferralEvent.Handling.HOLD_PLACED,
               Map.of(PublicReferralEvent.REASON, reason));
       PartnershipJournal journal = PartnershipJournal.of(context.request());
-      journal.append(
-          journal.journal(),
-          new CommandContext(context.request(), context.options().forFollowUp())
-              .proposal(List.of(held)),
-          false,
-          context.caller().framework());
+      PartnershipJournal.append(context.forFollowUp(), List.of(held));
       referrals().hold(context.partnership(), reference, true);
     }
   }

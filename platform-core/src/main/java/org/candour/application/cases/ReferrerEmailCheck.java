@@ -19,9 +19,6 @@ public final class ReferrerEmailCheck {
   }
 
   static void require(Map<String, Value> answers) {
-    Optional<Reason> invalid = of(answers);
-    if (invalid.isPresent()) {
-      throw RollbackException.refused(invalid.get());
-    }
+    RollbackException.refuseIfAny(of(answers));
   }
 }

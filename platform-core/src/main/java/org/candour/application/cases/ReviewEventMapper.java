@@ -83,7 +83,7 @@ public record ReviewEventMapper(
     if (type.isEmpty() || RollingUpgrade.refuses(ReviewEvent.ReviewSetAside.class, context.tx())) {
       return Set.of();
     }
-    Assessment assessment = context.data().cases().load(row, context.now()).assessment();
+    Assessment assessment = context.load(row).assessment();
     Facts facts =
         assessment
             .facts()

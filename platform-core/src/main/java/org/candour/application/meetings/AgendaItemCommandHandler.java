@@ -288,9 +288,7 @@ record AgendaItemCommandHandler(
     List<Reason> conflicted =
         ConflictedVotes.in(
             inCase.basedOnSitting().orElseThrow(), Optional.of(row.id()), status, bodyFile);
-    if (!conflicted.isEmpty()) {
-      throw RollbackException.refused(conflicted);
-    }
+    RollbackException.refuseIfAny(conflicted);
     PartnershipData.StoredJournal after = appendToBoth(row, ofCase, inCase, journal, inBody);
     work.tx()
         .meetings()

@@ -19,7 +19,6 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.ReadKind;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CorrectionEvent;
@@ -37,8 +36,7 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
    * belong to no body.
    */
   public Optional<BodyView> of(TenantUser user, String body) {
-    return queries.find(
-        user, ReadKind.CASE, request -> calculator(request).of(user.person(), body));
+    return queries.find(user, request -> calculator(request).of(user.person(), body));
   }
 
   /**

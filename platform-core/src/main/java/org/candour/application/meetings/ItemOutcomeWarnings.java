@@ -28,7 +28,7 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
     for (ItemStanding item : meeting.items()) {
       if (request.reads(item.caseId(), item.review())
           && !item.concluded().equals(Optional.of(MeetingStatus.NOT_SHOWN))) {
-        LoadedCase file = request.data().cases().load(item.caseId(), request.now());
+        LoadedCase file = request.load(item.caseId());
         if (Engine.outstandingDeclarations(file.caseFile(), file.assessment(), request.person())
             .isEmpty()) {
           byItem.put(item.item(), warnings(item, file));
@@ -54,7 +54,7 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
   /** Returns the breaches of rules that leave an item's last outcome without effect. */
   List<Reason> breaches(String itemId) {
     ItemStanding item = meeting.item(itemId).orElseThrow();
-    return lastOutcome(item, request.data().cases().load(item.caseId(), request.now())).stream()
+    return lastOutcome(item, request.load(item.caseId())).stream()
         .flatMap(known -> known.entry().verdict().marks().stream())
         .filter(flag -> flag.kind() == EntryFlag.Kind.BREACH)
         .map(this::asReason)

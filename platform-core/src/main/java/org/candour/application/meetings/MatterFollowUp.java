@@ -78,7 +78,7 @@ public final class MatterFollowUp {
         .filter(row -> row.status().equals("open"))
         .flatMap(
             row ->
-                request.data().cases().load(row, request.now()).assessment().matter().stream()
+                request.load(row).assessment().matter().stream()
                     .flatMap(matter -> waitingIn(request, row, matter)))
         .filter(waiting -> bodyOf(waiting.step()).equals(body))
         .toList();

@@ -304,9 +304,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
             .open(caseOf(item))
             .map(RequestContext.OpenedCase::blockingReasons)
             .orElseThrow(MeetingCommandHandler::noSuchItem);
-    if (!against.isEmpty()) {
-      throw RollbackException.refused(against);
-    }
+    RollbackException.refuseIfAny(against);
   }
 
   /** Returns the refusal used both for a missing item and for one hidden from the caller. */

@@ -33,22 +33,10 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
   /** The state of a cancelled meeting in the meeting projection. */
   static final String CALLED_OFF = "called-off";
 
-  /** Calls a meeting of a body. */
+  /** Books a meeting with an empty agenda. */
   public Outcome<MeetingView> call(
       TenantUser user, String body, EventTime startsAt, MeetingMode mode, CommandOptions options) {
-    return runner.write(
-        user,
-        new NewMeetingCommand.CallMeeting(body, startsAt, mode),
-        options,
-        Optional.empty(),
-        context -> {
-          MeetingCommandHandler handler = handler(context, body);
-          return toResult(
-              context,
-              body,
-              new MeetingFollowUp(handler).afterBooking(handler.call(startsAt, mode)));
-        },
-        meeting -> view(user, body, meeting));
+    return call(user, new NewMeetingCommand.CallMeeting(body, startsAt, mode), List.of(), options);
   }
 
   /** Calls a meeting and lists a case's decisions on its agenda, atomically. */
@@ -61,7 +49,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
         user,
         booking,
         options,
-        Optional.of(items.get(0).reference()),
+        items.stream().findFirst().map(AgendaCommand.ListItem::reference),
         context -> {
           MeetingCommandHandler handler = handler(context, booking.body());
           MeetingCommandHandler.UpdatedMeeting called =
@@ -69,8 +57,10 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
           for (AgendaCommand.ListItem item : items) {
             called = handler.handle(called.meeting(), called.journal(), item);
           }
-          return toResult(
-              context, booking.body(), new MeetingFollowUp(handler).afterBooking(called));
+          called = new MeetingFollowUp(handler).afterBooking(called);
+          return new CommandRunner.Written<>(
+              requireView(context, booking.body(), called.meeting(), called.journal()),
+              called.meeting());
         },
         meeting -> view(user, booking.body(), meeting));
   }
@@ -132,9 +122,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
           MeetingView view = apply(context, body, meeting, command);
           List<Reason> breaches =
               new ItemOutcomeWarnings(context.request(), view.status()).breaches(command.item());
-          if (!breaches.isEmpty()) {
-            throw RollbackException.refused(breaches);
-          }
+          RollbackException.refuseIfAny(breaches);
           return view;
         },
         () -> view(user, body, meeting));
@@ -155,12 +143,6 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
 
   private static MeetingCommandHandler handler(CommandContext context, String body) {
     return new MeetingCommandHandler(new CaseCommandHandler(context), body);
-  }
-
-  private static CommandRunner.Written<MeetingView> toResult(
-      CommandContext context, String body, MeetingCommandHandler.UpdatedMeeting booked) {
-    return new CommandRunner.Written<>(
-        requireView(context, body, booked.meeting(), booked.journal()), booked.meeting());
   }
 
   private static MeetingView requireView(
@@ -270,7 +252,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
           Optional<MeetingView> view = new MeetingViewBuilder(request).of(body, meeting, journal);
           view.stream()
               .flatMap(meetingView -> meetingView.cases().keySet().stream())
-              .forEach(id -> request.accessLog().logAccess(request.caller(), ReadKind.MEETING, id));
+              .forEach(id -> request.logAccess(ReadKind.MEETING, id));
           return view;
         });
   }

@@ -147,7 +147,7 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   private boolean unseen(ItemStanding item) {
-    LoadedCase file = request.data().cases().load(item.caseId(), request.now());
+    LoadedCase file = request.load(item.caseId());
     PersonId person = request.person();
     return !Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person).isEmpty()
         || Engine.visibleTo(file.caseFile(), file.assessment(), person).hiddenSteps().stream()
@@ -289,8 +289,7 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   private String matterTitle(ReviewType type, String reference, ItemStanding item) {
-    List<JournalEntry> journal =
-        request.data().cases().load(item.caseId(), request.now()).journal().entries();
+    List<JournalEntry> journal = request.load(item.caseId()).journal().entries();
     return new MatterAnswers(journal, Instant.MAX)
             .title()
             .filter(title -> request.reads(item.caseId(), item.review()))
@@ -328,7 +327,7 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   private List<PersonId> undeclared(ItemStanding item, List<PersonId> attendees) {
-    LoadedCase file = request.data().cases().load(item.caseId(), request.now());
+    LoadedCase file = request.load(item.caseId());
     return attendees.stream()
         .filter(person -> Engine.mustDeclare(file.caseFile(), file.assessment(), person))
         .toList();
@@ -336,7 +335,7 @@ record MeetingViewBuilder(RequestContext request) {
 
   /** Returns no challenges until the caller has made the required declarations. */
   private List<VisibleChallenge> challenges(ItemStanding item) {
-    LoadedCase file = request.data().cases().load(item.caseId(), request.now());
+    LoadedCase file = request.load(item.caseId());
     return VisibleChallenge.in(
         file.caseFile(),
         file.assessment(),
@@ -345,7 +344,7 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   private boolean declared(ItemStanding item) {
-    LoadedCase file = request.data().cases().load(item.caseId(), request.now());
+    LoadedCase file = request.load(item.caseId());
     return Engine.outstandingDeclarations(file.caseFile(), file.assessment(), request.person())
         .isEmpty();
   }

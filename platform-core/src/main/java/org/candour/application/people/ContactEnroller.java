@@ -98,7 +98,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
     }
     boolean linkExpired =
         InvitedPerson.isProvisional(person)
-            && new InvitationExpiry(context.partnership(), context.request().tx())
+            && new InvitationExpiry(context.partnership(), context.tx())
                 .applyTo(roster)
                 .invitation(person)
                 .filter(invitee -> !context.now().isBefore(invitee.until()))
@@ -146,11 +146,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
   private Roster append(PeopleCommand command) {
     PartnershipJournal journal = journal();
     PartnershipData.StoredJournal after =
-        journal.append(
-            journal.journal(),
-            context.proposal(journal.toEvents(command)),
-            false,
-            context.caller().framework());
+        PartnershipJournal.append(context, journal.toEvents(command));
     return Engine.roster(after.entries(), Instant.MAX);
   }
 

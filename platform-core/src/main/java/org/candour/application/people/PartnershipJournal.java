@@ -102,6 +102,20 @@ public record PartnershipJournal(
     return tx.cases().any(partnership);
   }
 
+  public static PartnershipData.StoredJournal append(
+      CommandContext context, List<JournalEvent> events) {
+    return append(context, of(context.request()).journal(), events);
+  }
+
+  /**
+   * Appends to a journal that was read earlier, so that a change in between is a write conflict.
+   */
+  public static PartnershipData.StoredJournal append(
+      CommandContext context, PartnershipData.StoredJournal journal, List<JournalEvent> events) {
+    return of(context.request())
+        .append(journal, context.proposal(events), false, context.caller().framework());
+  }
+
   /** Appends the events if the engine accepts them, and otherwise rolls back. */
   public PartnershipData.StoredJournal append(
       PartnershipData.StoredJournal journal,

@@ -60,10 +60,7 @@ record PeopleImport(CommandRunner runner, QueryRunner queries, TenantUser user, 
 
   private List<IssuedInvitationLink> save(CommandContext context, ImportPeople command) {
     List<JournalEvent> events = PlannedAppointments.none(context).eventsFor(command.roles());
-    PartnershipJournal journal = PartnershipJournal.of(context.request());
-    PartnershipData.StoredJournal after =
-        journal.append(
-            journal.journal(), context.proposal(events), false, context.caller().framework());
+    PartnershipData.StoredJournal after = PartnershipJournal.append(context, events);
     context.data().invalidateNames();
     Roster roster = Engine.roster(after.entries(), Instant.MAX);
     List<IssuedInvitationLink> links = new ArrayList<>();

@@ -140,11 +140,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
       return partnershipJournal.erase(
           journal, context.proposal(List.of(event)), context.caller().framework());
     }
-    return partnershipJournal.append(
-        journal,
-        context.proposal(partnershipJournal.toEvents(command)),
-        false,
-        context.caller().framework());
+    return PartnershipJournal.append(context, journal, partnershipJournal.toEvents(command));
   }
 
   private static void notifyConfirmed(CommandContext context, Roster roster, long sequence) {

@@ -25,7 +25,6 @@ import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
 import org.candour.engine.people.WorkEmailAddress;
-import org.candour.engine.validation.Proposal;
 
 /**
  * Gives a reviewer their role in one review, and ends it. A known person keeps their one account;
@@ -136,13 +135,9 @@ public record ReviewerEnroller(CommandContext context) {
 
   /** The role starts or ends now, even if the decision is reported with an earlier date. */
   private Roster append(PeopleCommand command) {
-    PartnershipJournal journal = journal();
-    Proposal proposal =
-        new CommandContext(context.request(), CommandOptions.now())
-            .proposal(journal.toEvents(command));
+    CommandContext now = new CommandContext(context.request(), CommandOptions.now());
     return Engine.roster(
-        journal.append(journal.journal(), proposal, false, context.caller().framework()).entries(),
-        Instant.MAX);
+        PartnershipJournal.append(now, journal().toEvents(command)).entries(), Instant.MAX);
   }
 
   private PartnershipJournal journal() {

@@ -93,18 +93,12 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
         user, drafts -> new PolicyFileImporter(drafts).mergeOverForm(draft.draft(), shown, made));
   }
 
-  /** A query on the drafts. */
-  @FunctionalInterface
-  private interface DraftQuery<T> {
-    Optional<T> of(DraftQueries drafts);
-  }
-
-  private <T> Optional<T> read(TenantUser user, DraftQuery<T> wanted) {
+  private <T> Optional<T> read(TenantUser user, Function<DraftQueries, Optional<T>> wanted) {
     return queries.find(
         user,
         request -> {
           DraftQueries draftQueries = DraftQueries.of(request, queries.cache());
-          return draftQueries.canSeeDrafts() ? wanted.of(draftQueries) : Optional.<T>empty();
+          return draftQueries.canSeeDrafts() ? wanted.apply(draftQueries) : Optional.<T>empty();
         });
   }
 

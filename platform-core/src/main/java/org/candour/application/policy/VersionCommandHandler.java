@@ -144,9 +144,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
   }
 
   private void write(JournalEvent event) {
-    PartnershipJournal journal = PartnershipJournal.of(context.request());
-    journal.append(
-        journal.journal(), context.proposal(List.of(event)), false, context.caller().framework());
+    PartnershipJournal.append(context, List.of(event));
   }
 
   /** Notifies the given people, except the user who acted. */
@@ -230,12 +228,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
   }
 
   private int submit(DraftRow draft, LocalDate from, String summary) {
-    new EffectiveDateValidator(queries)
-        .validate(draft, from)
-        .ifPresent(
-            reason -> {
-              throw RollbackException.refused(reason);
-            });
+    RollbackException.refuseIfAny(new EffectiveDateValidator(queries).validate(draft, from));
     int version = queries.request().data().history().newest() + 1;
     PolicyText written = queries.newest(draft);
     requireValid(written.text());
@@ -288,17 +281,13 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
                         .unexplainedDepartures(
                             base.text(), written.text(), context.options().strictness()))
             .orElse(List.of());
-    if (!missing.isEmpty()) {
-      throw RollbackException.refused(missing);
-    }
+    RollbackException.refuseIfAny(missing);
   }
 
   /** Rejects an invalid text, because its version number and date cannot be set. */
   private void requireValid(String text) {
     List<Reason> errors = queries.texts().errors(queries.partnership(), text);
-    if (!errors.isEmpty()) {
-      throw RollbackException.refused(errors);
-    }
+    RollbackException.refuseIfAny(errors);
   }
 
   private int approve(PolicyVersionCommand.ApproveVersion approveVersion) {

@@ -257,9 +257,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
       PolicyVersionCommand command,
       List<Reason> refusals,
       Optional<PolicyText> checked) {
-    if (!refusals.isEmpty()) {
-      throw RollbackException.refused(refusals);
-    }
+    RollbackException.refuseIfAny(refusals);
     DraftQueries draftQueries = DraftQueries.of(context.request(), queries.cache());
     if (checked.isPresent()
         && command instanceof PolicyVersionCommand.ProposeText proposeText

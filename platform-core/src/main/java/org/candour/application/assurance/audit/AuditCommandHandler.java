@@ -128,10 +128,7 @@ record AuditCommandHandler(
                 () ->
                     RollbackException.refused(
                         Reason.input("from", "Select an audit that you can open.")));
-    context
-        .request()
-        .accessLog()
-        .logAccess(context.caller(), ReadKind.CASE, source.caseView().id());
+    context.request().logAccess(ReadKind.CASE, source.caseView().id());
     Map<String, AuditQuestion> questions = new LinkedHashMap<>();
     Stream.concat(
             source.audit().questions().stream(),
@@ -194,8 +191,7 @@ record AuditCommandHandler(
     if (context.caller().inBusinessUnit()) {
       options = options.reportedAt(new AtInstant(context.now()));
     }
-    new CaseCommandHandler(new CommandContext(context.request(), options))
-        .append(opened.row(), opened.journal(), events);
+    new CaseCommandHandler(new CommandContext(context.request(), options)).append(opened, events);
   }
 
   private Map<String, AuditAnswer> changed(
@@ -234,6 +230,6 @@ record AuditCommandHandler(
   }
 
   private void append(JournalEvent event) {
-    new CaseCommandHandler(context).append(opened.row(), opened.journal(), List.of(event));
+    new CaseCommandHandler(context).append(opened, event);
   }
 }

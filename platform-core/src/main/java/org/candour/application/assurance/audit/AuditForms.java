@@ -111,7 +111,7 @@ record AuditForms(RequestContext request, AuditView view) {
                 .toList());
     Collections.reverse(earlier);
     for (CaseRow row : earlier.stream().limit(AUDITS_SEARCHED).toList()) {
-      LoadedCase loaded = request.data().cases().load(row, request.now());
+      LoadedCase loaded = request.load(row);
       Optional<AuditFormView.LastTime> found =
           loaded
               .assessment()
@@ -132,7 +132,7 @@ record AuditForms(RequestContext request, AuditView view) {
                                   new AuditFormView.LastTime(
                                       audit.questions(), form, audit.moderation(agency))));
       if (found.isPresent()) {
-        request.accessLog().logAccess(request.caller(), ReadKind.CASE, row.id());
+        request.logAccess(ReadKind.CASE, row.id());
         return found;
       }
     }

@@ -18,7 +18,6 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionedDocument;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.application.reviews.reports.PaperDispatch;
 import org.candour.document.write.pdf.GeneratedPaper;
@@ -33,7 +32,7 @@ public record AuditReportService(CommandRunner runner, QueryRunner queries, Case
   private record Prepared(AuditReport report, Letterhead letterhead) {}
 
   public Optional<AuditReport> view(TenantUser user, String reference) {
-    return queries.ofCase(user, ReadKind.CASE, reference, AuditReportService::report);
+    return queries.ofCase(user, reference, AuditReportService::report);
   }
 
   /** Returns the report for Word or PDF, marked as a draft until it is sent. */
@@ -138,9 +137,7 @@ public record AuditReportService(CommandRunner runner, QueryRunner queries, Case
         command,
         options,
         (context, opened) -> {
-          new CaseCommandHandler(context)
-              .append(
-                  opened.row(), opened.journal(), List.of(event.apply(require(context, opened))));
+          new CaseCommandHandler(context).append(opened, event.apply(require(context, opened)));
           return require(context, context.openCase(reference));
         },
         () -> view(user, reference));
@@ -149,16 +146,12 @@ public record AuditReportService(CommandRunner runner, QueryRunner queries, Case
   private Optional<Prepared> prepare(TenantUser user, String reference) {
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         reference,
         (request, opened) ->
             report(request, opened)
                 .map(
                     report -> {
-                      request
-                          .accessLog()
-                          .logPaper(
-                              request.caller(), report.template().name(), false, opened.row().id());
+                      request.logPaper(report.template().name(), opened.row().id());
                       return new Prepared(report, LetterheadService.printed(request));
                     }));
   }

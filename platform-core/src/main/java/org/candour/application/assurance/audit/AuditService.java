@@ -21,7 +21,7 @@ public record AuditService(CommandRunner runner, QueryRunner queries) {
    * Returns an audit and logs the access. Empty if the user has no access or it is not an audit.
    */
   public Optional<AuditView> view(TenantUser user, String reference) {
-    return queries.ofCase(user, ReadKind.CASE, reference, AuditView::of);
+    return queries.ofCase(user, reference, AuditView::of);
   }
 
   /** Returns one agency's form about one subject, or about {@link AuditSubject#SELF}. */
@@ -29,7 +29,6 @@ public record AuditService(CommandRunner runner, QueryRunner queries) {
       TenantUser user, String reference, String agency, String subject) {
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         reference,
         (request, opened) ->
             AuditView.of(request, opened)

@@ -57,7 +57,8 @@ record LearningCommandHandler(
             .filter(found -> view.reads(found.review()))
             .orElseThrow(
                 () ->
-                    refusal(Reason.input("review", "Select a review that you can read in full.")));
+                    RollbackException.refused(
+                        Reason.input("review", "Select a review that you can read in full.")));
     if (command instanceof LearningCommand.SendSurvey send) {
       return sendSurvey(send, review);
     }
@@ -66,14 +67,13 @@ record LearningCommandHandler(
     } else if (command instanceof LearningCommand.RecordLearningAttendance attendance) {
       recordAttendance(attendance, review);
     } else {
-      new CaseCommandHandler(confirming(command))
-          .append(opened.row(), opened.journal(), eventsFor(command));
+      new CaseCommandHandler(confirming(command)).append(opened, eventsFor(command));
     }
     return List.of();
   }
 
   private CaseCommandHandler.UpdatedCase append(List<JournalEvent> events) {
-    return new CaseCommandHandler(context).append(opened.row(), opened.journal(), events);
+    return new CaseCommandHandler(context).append(opened, events);
   }
 
   /**
@@ -141,7 +141,8 @@ record LearningCommandHandler(
 
   private JournalEvent arrange(LearningCommand.ArrangeLearningMeeting command) {
     if (command.meeting().filter(id -> journal().meeting(id).isEmpty()).isPresent()) {
-      throw refusal(Reason.input("event", "That learning event is not part of this review."));
+      throw RollbackException.refused(
+          Reason.input("event", "That learning event is not part of this review."));
     }
     return new LearningEvent.LearningMeetingArranged(
         command.review(),
@@ -163,7 +164,8 @@ record LearningCommandHandler(
                 .map(LearningItem::id)
                 .collect(Collectors.toSet());
     if (!visible.containsAll(command.findings())) {
-      throw refusal(Reason.input("findings", "Select only findings that you can see."));
+      throw RollbackException.refused(
+          Reason.input("findings", "Select only findings that you can see."));
     }
     return new LearningEvent.CourseFindingsLinked(
         command.review(),
@@ -257,7 +259,7 @@ record LearningCommandHandler(
         .findFirst()
         .orElseThrow(
             () ->
-                refusal(
+                RollbackException.refused(
                     Reason.input(
                         "audience",
                         "The policy has no survey of " + audience.code() + " for this.")));
@@ -273,15 +275,14 @@ record LearningCommandHandler(
       events.add(done(review, step));
     }
     CaseCommandHandler.UpdatedCase sent =
-        new CaseCommandHandler(senderContext(review, step))
-            .append(opened.row(), opened.journal(), events);
+        new CaseCommandHandler(senderContext(review, step)).append(opened, events);
     followUp.after(context, sent.row(), sent.assessment());
     SurveyRepository.Survey survey =
         new SurveyRepository.Survey(opened.row().id(), command.review(), command.audience());
     SurveyLinkIssuer issuer = new SurveyLinkIssuer(MailEnqueuer.of(context.request()));
     Map<Long, String> outstanding = issuer.outstanding(survey, journal().course(command.review()));
     if (outstanding.isEmpty()) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.input("audience", "Everyone has replied, so there is no one to remind."));
     }
     if (command.handOver() || SandboxId.isSandbox(context.partnership())) {
@@ -319,7 +320,7 @@ record LearningCommandHandler(
     if (earliest.isPresent()
         && step.state() == StepStatus.State.OPEN
         && options.strictness().includes(Strictness.STRICT)) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.input(
               "audience",
               "It is too early for this survey. Send it from " + earliest.get().date() + "."));
@@ -331,10 +332,12 @@ record LearningCommandHandler(
 
   private void removeComment(LearningCommand.RemoveSurveyComment command, ReviewStatus review) {
     if (!CaseLearning.canRemoveComments(context.caller())) {
-      throw refusal(Reason.authority("Only the business unit can remove a comment."));
+      throw RollbackException.refused(
+          Reason.authority("Only the business unit can remove a comment."));
     }
     if (RetentionStatus.hold(opened.journal().entries()).isPresent()) {
-      throw refusal(Reason.integrity("item", "Nothing can be removed during a legal hold."));
+      throw RollbackException.refused(
+          Reason.integrity("item", "Nothing can be removed during a legal hold."));
     }
     if (SurveyResults.of(
             context.request(),
@@ -345,7 +348,8 @@ record LearningCommandHandler(
         .stream()
         .flatMap(question -> question.comments().stream())
         .noneMatch(comment -> comment.id().equals(command.item()))) {
-      throw refusal(Reason.input("item", "That comment is not part of this survey."));
+      throw RollbackException.refused(
+          Reason.input("item", "That comment is not part of this survey."));
     }
     context
         .repository(SurveyRepository.class)
@@ -357,9 +361,5 @@ record LearningCommandHandler(
 
   static Value text(String typed) {
     return new Value.Text(TextInput.strip(TextInput.multiline(typed)));
-  }
-
-  static RollbackException refusal(Reason reason) {
-    return RollbackException.refused(reason);
   }
 }

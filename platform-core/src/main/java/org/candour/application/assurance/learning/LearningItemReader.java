@@ -150,10 +150,7 @@ record LearningItemReader(RequestContext request) {
             || !new SharedTexts(request, Optional.of(row), visible).withholds(finding)
             // The reader may not see the confirmation.
 
-            || !new SharedTexts(
-                    request,
-                    Optional.of(row),
-                    request.data().cases().load(row, request.now()).journal().entries())
+            || !new SharedTexts(request, Optional.of(row), request.load(row).journal().entries())
                 .withholds(finding));
   }
 

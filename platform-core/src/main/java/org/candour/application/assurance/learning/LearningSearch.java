@@ -60,8 +60,7 @@ final class LearningSearch {
         .filter(source -> !source.imported())
         .map(LearningItem.Source::subject)
         .filter(logged::add)
-        .forEach(
-            caseId -> request.accessLog().logAccess(request.caller(), ReadKind.SEARCH, caseId));
+        .forEach(caseId -> request.logAccess(ReadKind.SEARCH, caseId));
     return shown.stream()
         .map(
             item ->

@@ -11,11 +11,9 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.learning.LearningRepository;
 import org.candour.application.messaging.mail.SurveyLinkIssuer;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.time.LondonTime;
 
 /** Commands and queries on findings, and on the learning of one case or matter. */
 public record LearningService(CommandRunner runner, QueryRunner queries, CaseFollowUp followUp) {
@@ -50,17 +48,14 @@ public record LearningService(CommandRunner runner, QueryRunner queries, CaseFol
         .read(
             user,
             request ->
-                request.tx().repository(LearningRepository.class).hasShared(request.partnership()))
+                request.repository(LearningRepository.class).hasShared(request.partnership()))
         .orElse(false);
   }
 
   /** Returns the learning of a case, and logs the access. */
   public Optional<CaseLearning> view(TenantUser user, String reference) {
     return queries.ofCase(
-        user,
-        ReadKind.CASE,
-        reference,
-        (request, opened) -> CaseLearning.of(request, opened, List.of()));
+        user, reference, (request, opened) -> CaseLearning.of(request, opened, List.of()));
   }
 
   /** Returns what came before a finding that a review is about to record. */
@@ -68,13 +63,11 @@ public record LearningService(CommandRunner runner, QueryRunner queries, CaseFol
       TenantUser user, String reference, String review, String text, List<String> themes) {
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         reference,
         (request, opened) ->
             Optional.of(
                 new LearningSearch(request)
-                    .earlier(
-                        text, themes, LondonTime.dayOf(request.now()), opened.row().id(), review)));
+                    .earlier(text, themes, request.today(), opened.row().id(), review)));
   }
 
   /**

@@ -43,7 +43,7 @@ final class SharedLearningReader {
   }
 
   List<SharedLearning> of(CaseRow row) {
-    LoadedCase loaded = request.data().cases().load(row, request.now());
+    LoadedCase loaded = request.load(row);
     if (loaded.assessment().mistake().isPresent()) {
       return List.of();
     }

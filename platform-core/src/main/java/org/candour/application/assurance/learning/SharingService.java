@@ -113,18 +113,13 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
   public Optional<SharedLearning> view(TenantUser user, String id) {
     return queries.find(
         user,
-        ReadKind.CASE,
         request ->
             caseOf(request, id)
                 .flatMap(
                     row -> {
                       Optional<SharedLearning> item = find(request, row, id);
                       item.flatMap(SharedLearning::reference)
-                          .ifPresent(
-                              reference ->
-                                  request
-                                      .accessLog()
-                                      .logAccess(request.caller(), ReadKind.CASE, row.id()));
+                          .ifPresent(reference -> request.logAccess(ReadKind.CASE, row.id()));
                       return item;
                     }));
   }
@@ -159,8 +154,7 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
     RequestContext request = context.request();
     CaseRow row = caseOf(request, command.item()).orElseThrow(SharingService::notFound);
     SharedLearning item = find(request, row, command.item()).orElseThrow(SharingService::notFound);
-    PartnershipData.StoredJournal journal =
-        context.data().cases().load(row, context.now()).journal();
+    PartnershipData.StoredJournal journal = context.load(row).journal();
     if (command instanceof SharingCommand.NameAttendee name) {
       requireAgency(item, name.agency());
       new CaseCommandHandler(context)
@@ -194,7 +188,7 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
       new LearningNotifier(MailEnqueuer.of(request))
           .remind(row.id(), item.id(), item.awaited(), request.today().toString());
     } else {
-      throw LearningCommandHandler.refusal(
+      throw RollbackException.refused(
           Reason.authority("Only people who can read the whole review can send reminders."));
     }
     return find(request, row, item.id()).orElseThrow(SharingService::notFound);
@@ -204,7 +198,7 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
   private static void requireAgency(SharedLearning item, String agency) {
     if (item.agencies().stream()
         .noneMatch(status -> status.agency().equals(agency) && status.canAnswer())) {
-      throw LearningCommandHandler.refusal(
+      throw RollbackException.refused(
           item.isAt(SharedLearning.Stage.CANCELLED)
               ? Reason.integrity("item", "This learning event was cancelled.")
               : Reason.input(

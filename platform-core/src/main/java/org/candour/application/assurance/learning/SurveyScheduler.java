@@ -83,7 +83,7 @@ record SurveyScheduler(CommandRunner runner, QueryRunner queries, CaseFollowUp f
   }
 
   private static List<Due> due(MailEnqueuer context, CaseRow row) {
-    LoadedCase loaded = context.data().cases().load(row, context.now());
+    LoadedCase loaded = context.load(row);
     if (loaded.assessment().mistake().isPresent() || loaded.assessment().matter().isEmpty()) {
       return List.of();
     }

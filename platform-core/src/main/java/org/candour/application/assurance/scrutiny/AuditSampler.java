@@ -108,9 +108,7 @@ public record AuditSampler(RequestContext request) {
         rows.add(0, row(entry, sampleDrawn, figures.isDisclosed(entry)));
       }
     }
-    request
-        .accessLog()
-        .logAccess(request.caller(), ReadKind.SAMPLE, Ids.ofPartnership(partnership()));
+    request.logAccess(ReadKind.SAMPLE, Ids.ofPartnership(partnership()));
     return Optional.of(rows);
   }
 

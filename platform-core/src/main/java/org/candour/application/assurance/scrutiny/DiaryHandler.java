@@ -72,14 +72,13 @@ record DiaryHandler(CommandContext context) {
             .map(RequestContext.OpenedCase::row)
             .orElseGet(() -> ScrutinyAuditService.open(context, type, type.name()));
     CaseCommandHandler.UpdatedCase updated =
-        new CaseCommandHandler(context)
-            .append(row, context.data().cases().load(row, context.now()).journal(), events);
+        new CaseCommandHandler(context).append(row, context.load(row).journal(), events);
     MatterFollowUp.after(context, updated.row(), updated.assessment());
   }
 
   private JournalEvent removal(long sequence) {
     if (ownEntries(context.request()).stream().noneMatch(entry -> entry.sequence() == sequence)) {
-      throw ScrutinyAuditCommandHandler.refusal(
+      throw RollbackException.refused(
           Reason.integrity("replaces", "That entry is no longer in your diary."));
     }
     return new ScrutinyAuditEvent.DiaryEntryRemoved(sequence);
@@ -98,7 +97,7 @@ record DiaryHandler(CommandContext context) {
                         .find(context.partnership(), ids[0], ids[ids.length - 1])
                         .orElseThrow(
                             () ->
-                                ScrutinyAuditCommandHandler.refusal(
+                                RollbackException.refused(
                                     Reason.input("meeting", "Select a meeting from the list."))));
     Map<String, Value> answers = new HashMap<>();
     ScrutinyAuditCommandHandler.put(

@@ -42,7 +42,7 @@ record SampledCase(
     if (row.isEmpty()) {
       return Optional.empty();
     }
-    LoadedCase loaded = request.data().cases().load(row.get(), request.now());
+    LoadedCase loaded = request.load(row.get());
     return loaded
         .assessment()
         .review(review)

@@ -51,7 +51,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
       return;
     }
     if (audit.ownSample().isEmpty()) {
-      throw refusal(
+      throw RollbackException.refused(
           audit.canSample()
               ? Reason.integrity("sample", "Choose the sample first.")
               : Reason.authority("Only the person who is carrying out this audit can change it."));
@@ -61,7 +61,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
       return;
     }
     if (audit.submission().isPresent()) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.integrity(
               "report", "The report has been submitted, so the audit cannot be changed."));
     }
@@ -69,7 +69,8 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
       saveWorksheet(worksheet);
     } else if (command instanceof ScrutinyAuditCommand.LeaveOutCase leave) {
       if (leave.reason().isBlank()) {
-        throw refusal(Reason.input("reason", "Enter what the conflict of interest is."));
+        throw RollbackException.refused(
+            Reason.input("reason", "Enter what the conflict of interest is."));
       }
       append(
           sampled(leave.position()),
@@ -86,7 +87,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
 
   private void takeSample(ScrutinyAuditCommand.TakeScrutinySample command) {
     if (!audit.canSample()) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.authority(
               "The sample is chosen once, by " + audit.reportStep().owner().displayText() + "."));
     }
@@ -101,17 +102,15 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
                     .flatMap(framework -> framework.caseTypes().stream())
                     .noneMatch(type -> type.concept().equals(concept)))
         .isPresent()) {
-      throw refusal(Reason.input("concept", "Select a type of review from the list."));
+      throw RollbackException.refused(
+          Reason.input("concept", "Select a type of review from the list."));
     }
-    if (!errors.isEmpty()) {
-      throw RollbackException.refused(errors);
-    }
+    RollbackException.refuseIfAny(errors);
     Map<String, String> reviews =
         new AuditSampler(context.request()).decidedReviews(frame, context.person(), context.now());
     List<String> drawn = new SampleDraw(command.seed(), command.size()).of(reviews.keySet());
     String hash = SampleDraw.hash(reviews.keySet());
     if (!drawn.isEmpty()) {
-      PartnershipJournal journal = PartnershipJournal.of(context.request());
       JournalEvent sample =
           new SamplingEvent.SampleDrawn(
               command.seed(),
@@ -123,11 +122,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
               hash,
               drawn,
               Optional.of(audit.reference()));
-      journal.append(
-          journal.journal(),
-          context.proposal(List.of(sample)),
-          false,
-          context.caller().framework());
+      PartnershipJournal.append(context, List.of(sample));
     }
     append(
         List.of(
@@ -161,7 +156,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
 
   /** Closing such a case to the auditor would hold up the review. */
   private boolean hasOpenTask(SampledCase sampled) {
-    Set<String> posts = context.request().authority().postsOf(context.person());
+    Set<String> posts = context.authority().postsOf(context.person());
     return sampled
         .loaded()
         .assessment()
@@ -176,7 +171,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
   private void recordOwnDecision(ScrutinyAuditCommand.RecordOwnDecision command) {
     SampledCase sampled = sampled(command.position());
     if (!sampled.isBlind()) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.integrity(
               "option", "You can already see the outcome, so you cannot record a blind decision."));
     }
@@ -186,7 +181,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
         .ifPresent(
             option -> {
               if (sampled.decision().step().option(option).isEmpty()) {
-                throw refusal(
+                throw RollbackException.refused(
                     Reason.input("option", "Select the decision that you would have made."));
               }
               answers.put(ScrutinyAuditEvent.OWN_OPTION, new Value.Choice(option));
@@ -198,7 +193,8 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
   private void saveWorksheet(ScrutinyAuditCommand.SaveWorksheet command) {
     SampledCase sampled = sampled(command.position());
     if (sampled.isBlind()) {
-      throw refusal(Reason.integrity("position", "Record your own decision first."));
+      throw RollbackException.refused(
+          Reason.integrity("position", "Record your own decision first."));
     }
     List<Field> fields =
         ScrutinyRules.worksheet(audit.review().type()).stream()
@@ -216,9 +212,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
                         () ->
                             errors.add(
                                 Reason.input(id, "That question is not on this worksheet."))));
-    if (!errors.isEmpty()) {
-      throw RollbackException.refused(errors);
-    }
+    RollbackException.refuseIfAny(errors);
     append(sampled, new ScrutinyAuditEvent.WorksheetSaved(audit.reference(), command.answers()));
   }
 
@@ -227,7 +221,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
     List<String> recommendations =
         command.recommendations().stream().filter(text -> !text.isBlank()).toList();
     if (recommendations.size() > MAX_RECOMMENDATIONS) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.input(
               "recommendations",
               "A report can have no more than " + MAX_RECOMMENDATIONS + " recommendations."));
@@ -256,7 +250,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
         boolean sampled =
             audit.ownSample().filter(sample -> sample.drawn().contains(reference)).isPresent();
         if (!sampled && context.request().open(reference).isEmpty()) {
-          throw refusal(
+          throw RollbackException.refused(
               Reason.input(key, reference + " is not a case that you can see in this partnership.")
                   .withRemedy(
                       "Remove the reference. A report cannot cite another partnership’s case."));
@@ -268,7 +262,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
   private void submit(ScrutinyAuditCommand.SubmitScrutinyReport command) {
     ScrutinyAuditView.Work work = work(command.revision());
     if (work.completed() < work.total()) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.integrity(
                   "worksheets",
                   "You have completed " + work.completed() + " of " + work.total() + " worksheets.")
@@ -298,7 +292,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
         new ProgressEvent.StepDone(review, step, Optional.empty(), Optional.empty(), Map.of()));
     CaseCommandHandler.UpdatedCase updated =
         new CaseCommandHandler(context.withNamesChecked(command.namesChecked()))
-            .append(audit.opened().row(), audit.opened().journal(), events);
+            .append(audit.opened(), events);
     for (SampledCase sampled : audit.cases().stream().flatMap(Optional::stream).toList()) {
       Map<String, Value> answers = new HashMap<>(sampled.answers());
       answers.putAll(sampled.ownDecision());
@@ -310,7 +304,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
   private ScrutinyAuditView.Work work(long revision) {
     ScrutinyAuditView.Work work = audit.summary().work().orElseThrow();
     if (work.revision() != revision) {
-      throw refusal(
+      throw RollbackException.refused(
           Reason.integrity(
                   "revision",
                   "You have saved the draft in another window since you opened this one.")
@@ -329,8 +323,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
   }
 
   private CaseCommandHandler.UpdatedCase append(List<JournalEvent> events) {
-    return new CaseCommandHandler(context)
-        .append(audit.opened().row(), audit.opened().journal(), events);
+    return new CaseCommandHandler(context).append(audit.opened(), events);
   }
 
   private static String tidy(String text) {
@@ -342,10 +335,6 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
     if (!tidy(text).isEmpty()) {
       answers.put(key, new Value.Text(tidy(text)));
     }
-  }
-
-  static RollbackException refusal(Reason reason) {
-    return RollbackException.refused(reason);
   }
 
   private void requirePrintable(ScrutinyReport report) {
@@ -360,8 +349,6 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
                         context.options().strictness())
                         .stream())
             .toList();
-    if (!reasons.isEmpty()) {
-      throw RollbackException.refused(reasons);
-    }
+    RollbackException.refuseIfAny(reasons);
   }
 }

@@ -61,7 +61,7 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static String findOrOpen(CommandContext context, String typeId) {
-    Authority authority = context.request().authority();
+    Authority authority = context.authority();
     ReviewType type =
         context
             .caller()
@@ -181,17 +181,13 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
   private <T> Optional<T> read(
       TenantUser user, String reference, Function<ScrutinyAudit, Optional<T>> query) {
     return queries.ofCase(
-        user,
-        ReadKind.CASE,
-        reference,
-        (request, opened) -> ScrutinyAudit.of(request, opened).flatMap(query));
+        user, reference, (request, opened) -> ScrutinyAudit.of(request, opened).flatMap(query));
   }
 
   /** Returns the scrutiny of one partnership, to those who scrutinise it and its business unit. */
   public Optional<ScrutinyWorkspace> workspace(TenantUser user) {
     return queries.find(
         user,
-        ReadKind.CASE,
         request ->
             request.caller().scrutinises() || request.caller().inBusinessUnit()
                 ? Optional.of(new WorkspaceBuilder(request).build())

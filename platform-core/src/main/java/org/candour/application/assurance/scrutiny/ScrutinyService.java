@@ -22,7 +22,7 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
 
   /** Lists the samples drawn, newest first. */
   public Optional<List<SampleView.Row>> samples(TenantUser user) {
-    return queries.find(user, ReadKind.CASE, request -> new AuditSampler(request).all());
+    return queries.find(user, request -> new AuditSampler(request).all());
   }
 
   /**
@@ -51,13 +51,8 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
     if (!samples.isVisibleToCaller()) {
       throw RollbackException.notFound("sample");
     }
-    PartnershipJournal journal = PartnershipJournal.of(context.request());
     PartnershipData.StoredJournal after =
-        journal.append(
-            journal.journal(),
-            context.proposal(List.of(samples.draw(command))),
-            false,
-            context.caller().framework());
+        PartnershipJournal.append(context, List.of(samples.draw(command)));
     return new CommandRunner.Written<>(
         samples.view(after.entries().get(after.entries().size() - 1)),
         Integer.toString(after.entries().size()));

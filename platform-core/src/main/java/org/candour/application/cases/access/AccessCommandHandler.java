@@ -56,7 +56,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
         .flatMap(
             together ->
                 cases.appendIfAccepted(opened.row(), opened.journal(), List.of(event, together)))
-        .orElseGet(() -> cases.append(opened.row(), opened.journal(), List.of(event)));
+        .orElseGet(() -> cases.append(opened, event));
   }
 
   private static JournalEvent toEvent(AccessCommand command) {
@@ -107,7 +107,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
     if (row.isEmpty() || context().request().open(row.get()).isPresent()) {
       return;
     }
-    LoadedCase file = context().data().cases().load(row.get().id(), context().now());
+    LoadedCase file = context().load(row.get().id());
     if (!Engine.access(file.caseFile()).waiting().containsKey(person)) {
       cases.appendIfAccepted(
           row.get(), file.journal(), List.of(new AccessEvent.AccessAsked(person, reason(reason))));

@@ -149,10 +149,7 @@ record AttachFileHandler(
       CaseCommandHandler handler = new CaseCommandHandler(context);
       RequestContext.OpenedCase opened = context.openCase(target.subject());
       subject = opened.row().id();
-      handler.append(
-          opened.row(),
-          opened.journal(),
-          List.of(inCase((AttachmentTarget.InCase) target, upload, replaces)));
+      handler.append(opened, inCase((AttachmentTarget.InCase) target, upload, replaces));
       sequence = opened.journal().entries().size() + 1L;
     }
     if (!context

@@ -73,7 +73,7 @@ public class AttachmentService {
       throws IOException {
     AttachFileHandler attaching = new AttachFileHandler(runner, queries, user, target, options);
     if (!attaching.isAllowed(sent.replaces())) {
-      return OutcomeMapper.map(attaching.refuse(sent.replaces()), none -> Optional.empty());
+      return attaching.refuse(sent.replaces()).mapIfFound(none -> Optional.empty(), "file");
     }
     if (sent.length() > storage.largest()) { // rejected without reading any of it
       RejectedFileException rejected =
@@ -90,17 +90,17 @@ public class AttachmentService {
     }
     try {
       Outcome<FileView> outcome =
-          OutcomeMapper.map(
-              attaching.attach(
+          attaching
+              .attach(
                   upload,
                   sent.replaces(),
-                  attaching.isShared() ? Optional.of(storedText(user, upload)) : Optional.empty()),
-              sequence -> findAttached(user, target, sequence, upload.hash()));
+                  attaching.isShared() ? Optional.of(storedText(user, upload)) : Optional.empty())
+              .mapIfFound(sequence -> findAttached(user, target, sequence, upload.hash()), "file");
       if (outcome instanceof Outcome.Done<FileView> done
           && done.result().state() == FileView.State.OPENS
           && upload.length() <= AttachmentIndexer.MAX_BYTES_ON_UPLOAD) {
         new AttachmentIndexer(user.partnership(), store, storage).index(done.result().file());
-        return OutcomeMapper.map(outcome, file -> Optional.of(withReadResult(user, file)));
+        return outcome.map(file -> withReadResult(user, file));
       }
       return outcome;
     } finally {
@@ -149,14 +149,11 @@ public class AttachmentService {
     return target instanceof AttachmentTarget.AtMeeting meeting
         ? queries.find(user, ReadKind.MEETING, request -> atMeeting(request, meeting))
         : queries.ofCase(
-            user,
-            ReadKind.CASE,
-            target.subject(),
-            (request, opened) -> Optional.of(inCase(request, opened)));
+            user, target.subject(), (request, opened) -> Optional.of(inCase(request, opened)));
   }
 
   private FilesView inCase(RequestContext request, RequestContext.OpenedCase opened) {
-    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    CaseView view = new CaseViewBuilder(request).ofCase(opened);
     List<FileView> files = files(request, opened.row().id(), view.history());
     Map<AttachmentTarget, Boolean> allowed = new HashMap<>();
     Predicate<AttachmentTarget> mayAttach =
@@ -212,7 +209,7 @@ public class AttachmentService {
       return Optional.empty();
     }
     for (String caseId : meeting.get().cases().keySet()) {
-      request.accessLog().logAccess(request.caller(), ReadKind.MEETING, caseId);
+      request.logAccess(ReadKind.MEETING, caseId);
     }
     return Optional.of(
         meetingFiles(
@@ -350,7 +347,7 @@ public class AttachmentService {
             ? new MeetingService(runner, queries)
                 .execute(user, atMeeting.body(), atMeeting.meeting(), erase, options)
             : new CaseService(runner, queries).execute(user, target.subject(), erase, options);
-    return OutcomeMapper.map(outcome, done -> list(user, target));
+    return outcome.mapIfFound(done -> list(user, target), "file");
   }
 
   private String storedText(TenantUser user, UploadReceiver.ReceivedFile file) {

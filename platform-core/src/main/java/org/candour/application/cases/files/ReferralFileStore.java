@@ -100,9 +100,7 @@ public record ReferralFileStore(PartnershipId partnership, Store store, FileStor
           Reason.input("file", "Your files could not be uploaded.")
               .withRemedy("Try again, or send the referral without them."));
     }
-    if (!reasons.isEmpty()) {
-      throw RollbackException.refused(reasons);
-    }
+    RollbackException.refuseIfAny(reasons);
   }
 
   private List<Reason> handOver(ReferralFile file, Consumer<ReferralFile> keeper) {
@@ -141,7 +139,7 @@ public record ReferralFileStore(PartnershipId partnership, Store store, FileStor
                 context.request(), context.options().forFollowUp(), context.fileTexts()));
     for (ReferralFile file : files) {
       CaseRow row = context.data().caseOf(reference).orElseThrow();
-      LoadedCase loaded = context.data().cases().load(row.id(), context.now());
+      LoadedCase loaded = context.load(row.id());
       Optional<String> review =
           loaded.assessment().reviews().stream().map(ReviewStatus::review).findFirst();
       var attached =

@@ -12,7 +12,6 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.ReadKind;
 
 /** Links related cases of one partnership. A link gives nobody access to either case. */
 public record CaseLinkService(CommandRunner runner, QueryRunner queries) {
@@ -22,7 +21,7 @@ public record CaseLinkService(CommandRunner runner, QueryRunner queries) {
 
   public Optional<Links> view(TenantUser user, String reference) {
     return queries.ofCase(
-        user, ReadKind.CASE, reference, (request, opened) -> Optional.of(links(request, opened)));
+        user, reference, (request, opened) -> Optional.of(links(request, opened)));
   }
 
   public Outcome<Links> execute(

@@ -21,7 +21,6 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
@@ -83,7 +82,6 @@ public record MatterService(CaseService cases, QueryRunner queries) {
   public Optional<MatterRegister> register(TenantUser user, String type) {
     return queries.find(
         user,
-        ReadKind.CASE,
         request ->
             Optional.ofNullable(types(request).get(type)).map(found -> register(request, found)));
   }

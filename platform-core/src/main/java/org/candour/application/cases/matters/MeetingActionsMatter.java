@@ -60,9 +60,7 @@ public record MeetingActionsMatter(CommandContext context) {
   }
 
   private boolean isFor(CaseRow row, String body, int year) {
-    MatterAnswers answers =
-        new MatterAnswers(
-            context.data().cases().load(row, context.now()).journal().entries(), Instant.MAX);
+    MatterAnswers answers = new MatterAnswers(context.load(row).journal().entries(), Instant.MAX);
     return answers.group().equals(Optional.of(body))
         && answers.latest(MatterType.YEAR).equals(Optional.of(new Value.Whole(year)));
   }

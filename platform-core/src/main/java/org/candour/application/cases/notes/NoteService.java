@@ -48,7 +48,7 @@ public record NoteService(QueryRunner queries) {
    * they have no access or must make a declaration first.
    */
   public Optional<List<PrivateNote>> list(TenantUser user, String reference) {
-    return queries.ofCase(user, ReadKind.CASE, reference, NoteService::list);
+    return queries.ofCase(user, reference, NoteService::list);
   }
 
   /** The same within an existing request. */

@@ -29,7 +29,6 @@ import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.Engine;
 import org.candour.engine.retention.RetentionStatus;
-import org.candour.engine.validation.Proposal;
 
 /**
  * Handles the business unit's commands on public referrals. Each appends to the partnership's
@@ -143,13 +142,12 @@ final class PublicReferralHandler {
   }
 
   private void moveHold(String reference, String caseId) {
-    PartnershipData.StoredJournal ofCase =
-        context.data().cases().load(caseId, context.now()).journal();
+    PartnershipData.StoredJournal ofCase = context.load(caseId).journal();
     if (RetentionStatus.hold(ofCase.entries()).isEmpty()) {
       Value reason = new Value.Text("Carried over from referral " + reference + ".");
-      new CaseCommandHandler(new CommandContext(context.request(), context.options().forFollowUp()))
+      new CaseCommandHandler(context.forFollowUp())
           .append(
-              context.tx().cases().byId(context.partnership(), caseId).orElseThrow(),
+              context.request().caseById(caseId).orElseThrow(),
               ofCase,
               List.of(
                   new RetentionEvent.HoldPlaced(
@@ -243,10 +241,7 @@ final class PublicReferralHandler {
     if (row.state() == PublicReferralRow.State.WAITING) {
       throw refusal("Accept or decline this referral first.");
     }
-    Optional<Reason> against = referral.erasureRefusal(context.request());
-    if (against.isPresent()) {
-      throw RollbackException.refused(against.get());
-    }
+    RollbackException.refuseIfAny(referral.erasureRefusal(context.request()));
     appendWithReason(row, Handling.ERASED, erase.reason());
     referrals.erase(context.partnership(), row.reference());
   }
@@ -264,10 +259,7 @@ final class PublicReferralHandler {
   }
 
   private void append(List<JournalEvent> events) {
-    Proposal proposal =
-        new CommandContext(context.request(), context.options().forFollowUp()).proposal(events);
-    PartnershipJournal.of(context.request())
-        .append(journal, proposal, false, context.caller().framework());
+    PartnershipJournal.append(context.forFollowUp(), journal, events);
   }
 
   private static String requireReason(String reason) {

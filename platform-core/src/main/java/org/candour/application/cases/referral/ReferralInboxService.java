@@ -25,8 +25,7 @@ public record ReferralInboxService(CommandRunner runner, QueryRunner queries, Ca
   private static final String TOPIC = "people";
 
   public Optional<ReferralInbox> list(TenantUser user, ReferralInbox.Filter filter, int page) {
-    return queries.find(
-        user, ReadKind.CASE, request -> reader(request).map(reader -> reader.inbox(filter, page)));
+    return queries.find(user, request -> reader(request).map(reader -> reader.inbox(filter, page)));
   }
 
   /**
@@ -63,9 +62,7 @@ public record ReferralInboxService(CommandRunner runner, QueryRunner queries, Ca
   }
 
   private static void log(RequestContext request, String paper) {
-    request
-        .accessLog()
-        .logPaper(request.caller(), paper, false, Ids.ofPartnership(request.partnership()));
+    request.logPaper(paper, Ids.ofPartnership(request.partnership()));
   }
 
   private static Optional<PublicReferralReader> reader(RequestContext request) {

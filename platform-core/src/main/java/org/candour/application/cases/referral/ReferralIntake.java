@@ -112,9 +112,7 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
     if (dryRun(referral) instanceof Ruling.Refused refused) {
       reasons.addAll(refused.reasons());
     }
-    if (!reasons.isEmpty()) {
-      throw RollbackException.refused(reasons);
-    }
+    RollbackException.refuseIfAny(reasons);
     return referral;
   }
 

@@ -220,7 +220,7 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
                           : reason)
               .toList());
     }
-    new CaseCommandHandler(followUp()).append(opened.row(), opened.journal(), events);
+    new CaseCommandHandler(followUp()).append(opened, events);
   }
 
   private CommandContext followUp() {
@@ -284,9 +284,7 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
                         .withRemedy(
                             "If the policy allows an exception, give the reason. Otherwise decline the referral."))
             .toList();
-    if (!breaches.isEmpty()) {
-      throw RollbackException.refused(breaches);
-    }
+    RollbackException.refuseIfAny(breaches);
   }
 
   private String origin() {
@@ -334,7 +332,7 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
     }
 
     List<JournalEntry> entries =
-        new CaseCommandHandler(followUp()).append(opened.row(), opened.journal(), events).entries();
+        new CaseCommandHandler(followUp()).append(opened, events).entries();
     FileRepository files = context.repository(FileRepository.class);
     for (JournalEntry entry : entries.subList(opened.journal().entries().size(), entries.size())) {
       entry

@@ -46,7 +46,7 @@ final class RequestReceiptBuilder {
       List<EnrolledContact> enrolled) {
     this.context = context;
     this.command = command;
-    this.loaded = context.data().cases().load(row, context.now());
+    this.loaded = context.load(row);
     this.finder = new RespondentFinder(context.request(), row);
     this.enrolled = enrolled;
     this.invitedNow =

@@ -30,7 +30,7 @@ final class RespondentFinder {
 
   RespondentFinder(RequestContext request, CaseRow row) {
     this.request = request;
-    this.loaded = request.data().cases().load(row, request.now());
+    this.loaded = request.load(row);
     this.authority = request.authority();
     this.access = Engine.accessChecker(loaded.caseFile(), loaded.assessment());
     this.contacts = new AgencyContacts(request);

@@ -128,7 +128,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
   /** A stand-in would otherwise lose the request as soon as a contact is named. */
   private void keepAccess(PersonId proposer) {
     RequestContext.OpenedCase opened = open();
-    new CaseCommandHandler(plain())
+    new CaseCommandHandler(context.forFollowUp())
         .appendIfAccepted(
             opened.row(),
             opened.journal(),
@@ -192,12 +192,13 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
   }
 
   private EnrolledContact enrol(NewContact contact, boolean mailServer) {
-    return new ContactEnroller(plain(), !mailServer).enrol(command.agency(), contact, "contact.");
+    return new ContactEnroller(context.forFollowUp(), !mailServer)
+        .enrol(command.agency(), contact, "contact.");
   }
 
   /** Names the contact, and sends the request unless a new invitation already carries it. */
   private ReturnChangeService.NamedContact name(EnrolledContact contact, boolean mailServer) {
-    CommandContext current = plain().reloaded();
+    CommandContext current = context.forFollowUp().reloaded();
     RequestContext.OpenedCase opened = current.openCase(reference);
     if (current
         .data()
@@ -254,10 +255,6 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
     return context.openCase(reference);
   }
 
-  private CommandContext plain() {
-    return new CommandContext(context.request(), context.options().forFollowUp());
-  }
-
   private CommandContext options(EntryBasis basis, String why) {
     return new CommandContext(
         context.request(),
@@ -272,11 +269,11 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
   }
 
   private void append(JournalEvent event) {
-    append(plain(), event);
+    append(context.forFollowUp(), event);
   }
 
   private void append(CommandContext with, JournalEvent event) {
     RequestContext.OpenedCase opened = open();
-    new CaseCommandHandler(with).append(opened.row(), opened.journal(), List.of(event));
+    new CaseCommandHandler(with).append(opened, event);
   }
 }

@@ -7,10 +7,9 @@ import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.request.CommandRunner;
-import org.candour.application.common.request.QueryRunner;
 
 /** Changes the request to one agency: its contact, its due date, closing it and restricting it. */
-public record ReturnChangeService(CommandRunner runner, QueryRunner queries) {
+public record ReturnChangeService(CommandRunner runner) {
 
   /**
    * The contact whom a command named.

@@ -1,7 +1,6 @@
 package org.candour.application.cases.returns;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -155,17 +154,15 @@ record ReturnCommandHandler(
     }
     new CaseCommandHandler(context)
         .append(
-            opened.row(),
-            opened.journal(),
-            List.of(
-                new StepDone(
-                    at.review(),
-                    at.step(),
-                    Optional.of(at.agency()),
-                    sendReturn.answer(),
-                    sendReturn.answers(),
-                    new ReturnApproval(context, opened, at).writer(),
-                    Optional.empty())));
+            opened,
+            new StepDone(
+                at.review(),
+                at.step(),
+                Optional.of(at.agency()),
+                sendReturn.answer(),
+                sendReturn.answers(),
+                new ReturnApproval(context, opened, at).writer(),
+                Optional.empty()));
     if (!selfContained || duty.agreedFirst()) {
       context
           .repository(DraftReturnRepository.class)

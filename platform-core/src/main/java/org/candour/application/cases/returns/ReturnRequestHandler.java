@@ -141,7 +141,8 @@ final class ReturnRequestHandler {
       String prefix = ReturnRequestService.organisationField(ids.size());
       String id =
           FieldPrefix.apply(
-              prefix, () -> new OrganisationWriter(plain()).add(organisation.details()));
+              prefix,
+              () -> new OrganisationWriter(context.forFollowUp()).add(organisation.details()));
       ids.add(id);
       context = context.reloaded();
       organisation
@@ -162,7 +163,8 @@ final class ReturnRequestHandler {
 
   private void enrol(String agency, NewContact contact, String fieldPrefix) {
     enrolled.add(
-        new ContactEnroller(plain(), !command.mailServer()).enrol(agency, contact, fieldPrefix));
+        new ContactEnroller(context.forFollowUp(), !command.mailServer())
+            .enrol(agency, contact, fieldPrefix));
   }
 
   /** Sets each agency's contact for the case. An invitee cannot be named until they accept. */
@@ -260,7 +262,7 @@ final class ReturnRequestHandler {
   }
 
   private boolean hasTask(String agency) {
-    return context.data().cases().load(open().row(), context.now()).derived().tasks().stream()
+    return context.load(open().row()).derived().tasks().stream()
         .filter(
             task -> task.review().equals(command.review()) && task.step().equals(command.step()))
         .anyMatch(task -> task.owner().agency().equals(Optional.of(agency)));
@@ -284,7 +286,8 @@ final class ReturnRequestHandler {
   }
 
   private RequestReceipt receipt(Set<String> agencies) {
-    return new RequestReceiptBuilder(plain(), open().row(), command, enrolled).build(agencies);
+    return new RequestReceiptBuilder(context.forFollowUp(), open().row(), command, enrolled)
+        .build(agencies);
   }
 
   private void append(List<JournalEvent> events, Optional<String> why, EntryBasis basis) {
@@ -299,14 +302,8 @@ final class ReturnRequestHandler {
               Optional.empty(),
               context.options().strictness(),
               context.options().matchReason());
-      new CaseCommandHandler(new CommandContext(context.request(), options))
-          .append(opened.row(), opened.journal(), events);
+      new CaseCommandHandler(new CommandContext(context.request(), options)).append(opened, events);
     }
-  }
-
-  /** Returns the context without the reason, which concerns the case and must stay in it. */
-  private CommandContext plain() {
-    return new CommandContext(context.request(), context.options().forFollowUp());
   }
 
   private RequestContext.OpenedCase open() {

@@ -36,7 +36,6 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
   public Optional<ReturnView> view(TenantUser user, ReturnLocator locator) {
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         locator.reference(),
         (request, opened) -> new ReturnViewBuilder(request, opened).of(locator));
   }
@@ -48,7 +47,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
         ReadKind.PAPER,
         reference,
         (request, opened) -> {
-          CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+          CaseView view = new CaseViewBuilder(request).ofCase(opened);
           return Optional.of(
               new CaseReturns(view, AttachmentService.files(request, view.id(), view.history())));
         });

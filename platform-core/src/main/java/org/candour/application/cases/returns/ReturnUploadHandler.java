@@ -235,9 +235,7 @@ record ReturnUploadHandler(
   }
 
   private static void refuse(List<Reason> reasons) {
-    if (!reasons.isEmpty()) {
-      throw RollbackException.refused(reasons);
-    }
+    RollbackException.refuseIfAny(reasons);
   }
 
   private RequestContext.OpenedCase open() {
@@ -252,7 +250,7 @@ record ReturnUploadHandler(
     RequestContext.OpenedCase opened = open();
     return new CaseCommandHandler(
             new CommandContext(context.request(), options, context.fileTexts()))
-        .append(opened.row(), opened.journal(), List.of(event))
+        .append(opened, event)
         .entries()
         .get(opened.journal().entries().size());
   }

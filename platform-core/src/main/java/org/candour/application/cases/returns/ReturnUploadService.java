@@ -21,7 +21,6 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.document.read.upload.UploadReader;
 import org.candour.domain.rule.Reason;
@@ -56,7 +55,6 @@ public class ReturnUploadService {
   public Optional<ReturnView> view(TenantUser user, ReturnLocator at) {
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         at.reference(),
         (request, opened) -> new ReturnViewBuilder(request, opened).forUpload(at));
   }

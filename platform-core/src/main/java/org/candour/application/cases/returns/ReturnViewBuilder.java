@@ -94,7 +94,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   private ReturnView view(ReturnLocator locator, StepStatus status) {
     boolean needsApproval = ((Step.Obligation) status.step()).agreedFirst();
     return new ReturnView(
-        new CaseViewBuilder(request).ofCase(opened, Optional.empty()),
+        new CaseViewBuilder(request).ofCase(opened),
         locator,
         request.caller().framework().register().agencyName(locator.agency()),
         status,

@@ -16,7 +16,6 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.reporting.history.PastReviewContinuation;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.underway.PastWork;
@@ -34,7 +33,6 @@ public record UnderWayService(CommandRunner runner, QueryRunner queries) {
   public Optional<UnderWayCase> preview(TenantUser user, AddReviewUnderWay command) {
     return queries.find(
         user,
-        ReadKind.CASE,
         request ->
             request.caller().canManageCases()
                 ? build(
@@ -82,9 +80,7 @@ public record UnderWayService(CommandRunner runner, QueryRunner queries) {
                 () ->
                     RollbackException.refused(
                         Reason.input("type", "The policy has no such type of review.")));
-    if (!built.refusals().isEmpty()) {
-      throw RollbackException.refused(built.refusals());
-    }
+    RollbackException.refuseIfAny(built.refusals());
     CaseRow row =
         new CaseCommandHandler(context)
             .createQuietly(id, List.copyOf(built.caseFile().journal()))

@@ -42,6 +42,15 @@ public sealed interface Outcome<T> {
         : new KeyReused<>();
   }
 
+  /** Like {@link #map}, for a conversion that may not find its target. */
+  default <R> Outcome<R> mapIfFound(Function<T, Optional<R>> find, String target) {
+    Outcome<Optional<R>> found = map(find);
+    boolean missing =
+        found.equals(new Done<>(Optional.<R>empty()))
+            || found.equals(new Changed<>(Optional.<R>empty()));
+    return missing ? new NotFound<>(target) : found.map(Optional::orElseThrow);
+  }
+
   /** Returns success with the result, or not found if there is none. */
   static <T> Outcome<T> of(Optional<T> result, String target) {
     return result.isPresent() ? new Done<>(result.get()) : new NotFound<>(target);

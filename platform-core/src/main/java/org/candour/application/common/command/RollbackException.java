@@ -28,6 +28,16 @@ public final class RollbackException extends RuntimeException {
     return new RollbackException(new Outcome.Refused<>(reasons));
   }
 
+  public static void refuseIfAny(List<Reason> reasons) {
+    if (!reasons.isEmpty()) {
+      throw refused(reasons);
+    }
+  }
+
+  public static void refuseIfAny(Optional<Reason> reason) {
+    refuseIfAny(reason.stream().toList());
+  }
+
   public static RollbackException notFound(String target) {
     return new RollbackException(new Outcome.NotFound<>(target));
   }

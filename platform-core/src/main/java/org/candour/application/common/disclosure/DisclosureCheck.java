@@ -199,7 +199,7 @@ public final class DisclosureCheck {
     return readable.computeIfAbsent(
         row.id(),
         id -> {
-          LoadedCase loaded = request.data().cases().load(row, request.now());
+          LoadedCase loaded = request.load(row);
           if (!Engine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open()) {
             return CaseIdentifiers.none();
           }

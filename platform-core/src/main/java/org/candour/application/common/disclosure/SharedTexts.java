@@ -127,9 +127,7 @@ public final class SharedTexts {
 
   private boolean isReceived(String document) {
     return row.stream()
-        .flatMap(
-            found ->
-                request.data().cases().load(found, request.now()).assessment().reviews().stream())
+        .flatMap(found -> request.load(found).assessment().reviews().stream())
         .map(ReviewStatus::type)
         .flatMap(
             type ->
@@ -218,9 +216,7 @@ public final class SharedTexts {
   /** A body that only receives a report does not read its case. */
   private boolean isForReaders(AgendaEvent.ItemListed item) {
     return request
-        .data()
-        .cases()
-        .load(item.caseId(), request.now())
+        .load(item.caseId())
         .assessment()
         .review(item.review())
         .flatMap(
@@ -246,9 +242,7 @@ public final class SharedTexts {
                     request
                         .data()
                         .cases()
-                        .identifiersIn(
-                            tied,
-                            request.data().cases().load(tied, request.now()).journal().entries())));
+                        .identifiersIn(tied, request.load(tied).journal().entries())));
     // Learning and scrutiny are shared without their case, so even its reference or school is a
     // match.
     if (!(event instanceof LearningEvent) && !(event instanceof ScrutinyAuditEvent)) {

@@ -29,13 +29,7 @@ public record AccessLog(PartnershipId partnership, Store.Tx tx, Instant now) {
 
   /** Logs an access to a case. */
   public void logAccess(Caller caller, ReadKind kind, String caseId) {
-    write(
-        caller.user(),
-        kind,
-        Optional.of(caseId),
-        "",
-        String.join(", ", caller.capacities()),
-        false);
+    write(caller, kind, caseId, "", false);
   }
 
   /** Logs an access to each case in a list. */
@@ -44,9 +38,7 @@ public record AccessLog(PartnershipId partnership, Store.Tx tx, Instant now) {
     tx.requests()
         .logReads(
             partnership,
-            caseIds.stream()
-                .map(id -> row(caller.user(), kind, Optional.of(id), "", capacity, false))
-                .toList());
+            caseIds.stream().map(id -> row(caller.user(), kind, id, "", capacity, false)).toList());
   }
 
   /**
@@ -55,8 +47,7 @@ public record AccessLog(PartnershipId partnership, Store.Tx tx, Instant now) {
    * @param paper the paper's name in the framework
    */
   public void logPaper(Caller caller, String paper, boolean refused, String caseId) {
-    String capacity = String.join(", ", caller.capacities());
-    write(caller.user(), ReadKind.PAPER, Optional.of(caseId), paper, capacity, refused);
+    write(caller, ReadKind.PAPER, caseId, paper, refused);
   }
 
   /**
@@ -66,15 +57,13 @@ public record AccessLog(PartnershipId partnership, Store.Tx tx, Instant now) {
    * @param subject the id of a case, or of the partnership's own journal
    */
   public void subjectAccess(Caller caller, String stage, String subject) {
-    String capacity = String.join(", ", caller.capacities());
-    write(caller.user(), ReadKind.SUBJECT_ACCESS, Optional.of(subject), stage, capacity, false);
+    write(caller, ReadKind.SUBJECT_ACCESS, subject, stage, false);
   }
 
   /** Logs an access to the file attached by the entry with the given sequence number. */
   public void logFile(Caller caller, long sequence, String caseId) {
-    String capacity = String.join(", ", caller.capacities());
     String part = "in entry " + sequence;
-    write(caller.user(), ReadKind.FILE, Optional.of(caseId), part, capacity, false);
+    write(caller, ReadKind.FILE, caseId, part, false);
   }
 
   /**
@@ -87,68 +76,50 @@ public record AccessLog(PartnershipId partnership, Store.Tx tx, Instant now) {
 
   /** Logs an access to the partnership's list of refusals. */
   public void logRefusalList(Caller caller) {
-    write(
-        caller.user(),
-        ReadKind.READINGS,
-        Optional.of(Ids.ofPartnership(partnership)),
-        "what was refused",
-        String.join(", ", caller.capacities()),
-        false);
+    write(caller, ReadKind.READINGS, Ids.ofPartnership(partnership), "what was refused", false);
   }
 
   /** Logs an access to the partnership's own journal, which has the given id. */
   public void logPeopleJournal(Caller caller, String journal) {
-    write(
-        caller.user(),
-        ReadKind.PEOPLE,
-        Optional.of(journal),
-        "",
-        String.join(", ", caller.capacities()),
-        false);
+    write(caller, ReadKind.PEOPLE, journal, "", false);
   }
 
   /** Logs that a member of the partnership was refused access to a case. */
   public void logRefused(Caller caller, ReadKind kind, String caseId) {
-    write(
-        caller.user(), kind, Optional.of(caseId), "", String.join(", ", caller.capacities()), true);
+    write(caller, kind, caseId, "", true);
   }
 
   /**
    * Logs that a user with no role in the partnership was refused, against the case if it exists.
    */
   void logRefused(TenantUser user, ReadKind kind, Optional<String> caseId) {
-    write(user, kind, caseId.or(() -> Optional.of(Ids.ofPartnership(partnership))), "", "", true);
+    String subject = caseId.orElseGet(() -> Ids.ofPartnership(partnership));
+    tx.requests().logRead(partnership, row(user, kind, subject, "", "", true));
   }
 
-  private void write(
-      TenantUser user,
-      ReadKind kind,
-      Optional<String> caseId,
-      String part,
-      String capacity,
-      boolean refused) {
-    tx.requests().logRead(partnership, row(user, kind, caseId, part, capacity, refused));
+  private void write(Caller caller, ReadKind kind, String subject, String part, boolean refused) {
+    String capacity = String.join(", ", caller.capacities());
+    tx.requests().logRead(partnership, row(caller.user(), kind, subject, part, capacity, refused));
   }
 
   private AccessLogRow row(
       TenantUser user,
       ReadKind kind,
-      Optional<String> caseId,
+      String subject,
       String part,
       String capacity,
       boolean refused) {
     String id =
         Ids.of(
             now.truncatedTo(ChronoUnit.MINUTES),
-            String.join(
-                    "|", user.person().value(), kind.name(), caseId.orElse(""), "" + refused, part)
+            String.join("|", user.person().value(), kind.name(), subject, "" + refused, part)
                 .getBytes(StandardCharsets.UTF_8));
     return new AccessLogRow(
         id,
         user.person(),
         now,
         kind,
-        caseId,
+        Optional.of(subject),
         truncate(part, MAX_PART_LENGTH),
         truncate(capacity, MAX_CAPACITY_LENGTH),
         refused);

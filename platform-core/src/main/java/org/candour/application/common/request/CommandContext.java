@@ -9,6 +9,7 @@ import org.candour.application.common.command.Command;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
@@ -77,6 +78,19 @@ public record CommandContext(RequestContext request, CommandOptions options, Fil
 
   public <R> R repository(Class<R> type) {
     return request.repository(type);
+  }
+
+  /** Loads a case as it is now, without checking access. */
+  public LoadedCase load(CaseRow row) {
+    return request.load(row);
+  }
+
+  public LoadedCase load(String caseId) {
+    return request.load(caseId);
+  }
+
+  public CommandContext forFollowUp() {
+    return new CommandContext(request, options.forFollowUp());
   }
 
   /** Returns a context that sees the people and organisations this command has added so far. */

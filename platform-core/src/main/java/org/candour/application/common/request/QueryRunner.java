@@ -133,6 +133,10 @@ public record QueryRunner(Store store, ReferenceDataCache cache, InstantSource c
     void of(RequestContext request, CaseRow row, T shown);
   }
 
+  public <T> Optional<T> ofCase(TenantUser user, String reference, CaseQuery<T> wanted) {
+    return ofCase(user, ReadKind.CASE, reference, wanted);
+  }
+
   /**
    * Runs a query on a case if the user has access. Both access and refusal are logged. An empty
    * result shows nothing, so it is not logged.

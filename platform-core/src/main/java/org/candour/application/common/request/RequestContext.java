@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.domain.body.Body;
 import org.candour.domain.pathway.CaseAccessRules;
@@ -71,6 +72,23 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
   /** Returns the access log that records the reads of this request. */
   public AccessLog accessLog() {
     return new AccessLog(partnership(), tx, now);
+  }
+
+  public void logAccess(ReadKind kind, String subject) {
+    accessLog().logAccess(caller, kind, subject);
+  }
+
+  public void logPaper(String paper, String subject) {
+    accessLog().logPaper(caller, paper, false, subject);
+  }
+
+  /** Loads a case as it is now, without checking access. */
+  public LoadedCase load(CaseRow row) {
+    return data.cases().load(row, now);
+  }
+
+  public LoadedCase load(String caseId) {
+    return data.cases().load(caseId, now);
   }
 
   public CaseListings listings() {

@@ -143,10 +143,7 @@ record BusinessCommandHandler(
               Optional.empty(),
               Optional.of(view.meeting().body()),
               details(item.details().title(), close.note(), ""));
-      new BodyJournal(
-              new CommandContext(context.request(), context.options().forFollowUp()),
-              close.to().orElseThrow())
-          .add("", referral);
+      new BodyJournal(context.forFollowUp(), close.to().orElseThrow()).add("", referral);
     }
   }
 

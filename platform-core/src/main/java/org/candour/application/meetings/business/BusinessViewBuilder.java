@@ -125,7 +125,7 @@ public record BusinessViewBuilder(RequestContext request) {
 
   /** The actions are the body's own, so its members read them without access to the matter. */
   private Stream<BusinessView.Action> actions(ItemActionsAgreed agreed) {
-    LoadedCase loaded = request.data().cases().load(agreed.caseId(), request.now());
+    LoadedCase loaded = request.load(agreed.caseId());
     Assessment matter = loaded.assessment();
     return ActionPlan.of(RestrictedContent.shareable(loaded.caseFile().journal()).known())
         .actions()

@@ -61,7 +61,7 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
           .flatMap(id -> request.caseById(id))
           .ifPresent(
               row -> {
-                LoadedCase loaded = request.data().cases().load(row, request.now());
+                LoadedCase loaded = request.load(row);
                 Passed content =
                     mustDeclare(row, loaded)
                         ? new Passed(List.of(UNDECLARED), request.now())
@@ -154,6 +154,6 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
         .filter(Handover::raised)
         .flatMap(item -> item.caseId().stream())
         .distinct()
-        .forEach(id -> request.accessLog().logAccess(request.caller(), ReadKind.MEETING, id));
+        .forEach(id -> request.logAccess(ReadKind.MEETING, id));
   }
 }

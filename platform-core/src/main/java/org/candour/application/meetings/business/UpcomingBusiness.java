@@ -115,14 +115,7 @@ public record UpcomingBusiness(
         .map(
             waiting -> {
               String title =
-                  new MatterAnswers(
-                          request
-                              .data()
-                              .cases()
-                              .load(waiting.row(), request.now())
-                              .journal()
-                              .entries(),
-                          request.now())
+                  new MatterAnswers(request.load(waiting.row()).journal().entries(), request.now())
                       .title()
                       .orElse(waiting.row().reference());
               return new Line(

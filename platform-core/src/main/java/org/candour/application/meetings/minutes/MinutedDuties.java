@@ -34,8 +34,8 @@ record MinutedDuties(CommandContext context, String body, String meeting) {
   }
 
   private void complete(MeetingStatus.ItemStanding item) {
-    CaseRow row = context.tx().cases().byId(context.partnership(), item.caseId()).orElseThrow();
-    LoadedCase loaded = context.data().cases().load(row, context.now());
+    CaseRow row = context.request().caseById(item.caseId()).orElseThrow();
+    LoadedCase loaded = context.load(row);
     List<JournalEvent> done =
         loaded.assessment().review(item.review()).stream()
             .flatMap(review -> review.steps().stream())

@@ -75,12 +75,9 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
                     RollbackException.refused(
                         Reason.integrity("part", "That section is not in these minutes.")
                             .withRemedy("Select a section of the minutes.")));
-    Field.ofPersonal("text", "Notes", FieldKind.NARRATIVE)
-        .validate(new Value.Text(writeMinutes.text()))
-        .ifPresent(
-            error -> {
-              throw RollbackException.refused(error);
-            });
+    RollbackException.refuseIfAny(
+        Field.ofPersonal("text", "Notes", FieldKind.NARRATIVE)
+            .validate(new Value.Text(writeMinutes.text())));
     refuseIfCaseErased(part.id());
     if (!part.versionTag().equals(writeMinutes.seen())) {
       throw new RollbackException(new Outcome.Changed<>(view));
@@ -108,9 +105,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
         context.data().journal(JournalSubject.ofBody(body), subject()).entries()) {
       if (entry.event() instanceof AgendaEvent.ItemListed item
           && item.item().equals(part)
-          && RetentionStatus.ended(
-                  context.data().cases().load(item.caseId(), context.now()).journal().entries())
-              .isPresent()) {
+          && RetentionStatus.ended(context.load(item.caseId()).journal().entries()).isPresent()) {
         throw RollbackException.refused(
             Reason.integrity(
                 "part", "This case has been erased, so you cannot add notes about it."));

@@ -56,7 +56,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
     return request
         .caseById(item.caseId())
         .flatMap(request::open)
-        .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+        .map(opened -> new CaseViewBuilder(request).ofCase(opened))
         .filter(view -> view.toDeclare().isEmpty() && request.considers(item))
         .filter(
             view ->

@@ -310,8 +310,7 @@ record MinutesViewBuilder(
                 .filter(item -> minutesView.part(item.item()).isPresent())
                 .map(item -> item.caseId())
                 .distinct()
-                .forEach(
-                    id -> request.accessLog().logAccess(request.caller(), ReadKind.MEETING, id)));
+                .forEach(id -> request.logAccess(ReadKind.MEETING, id)));
     return view;
   }
 }

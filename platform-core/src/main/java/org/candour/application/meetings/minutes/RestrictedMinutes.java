@@ -22,12 +22,7 @@ enum RestrictedMinutes {
     return minutes.meeting().items().stream()
         .filter(item -> item.item().equals(part.id()))
         .findFirst()
-        .map(
-            item ->
-                apply(
-                    part,
-                    request.data().cases().load(item.caseId(), request.now()),
-                    request.person()))
+        .map(item -> apply(part, request.load(item.caseId()), request.person()))
         .orElse(part);
   }
 

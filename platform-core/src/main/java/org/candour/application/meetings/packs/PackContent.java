@@ -82,7 +82,7 @@ record PackContent(
 
   private static Optional<PackContent> ofReview(
       RequestContext request, RequestContext.OpenedCase opened, String review, Instant made) {
-    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    CaseView view = new CaseViewBuilder(request).ofCase(opened);
     return view.assessment().reviews().stream()
         .filter(reviewStatus -> reviewStatus.review().equals(review) && view.reads(review))
         .findFirst()
@@ -205,7 +205,7 @@ record PackContent(
         .flatMap(found -> request.open(found.reference()))
         .flatMap(
             opened -> {
-              CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+              CaseView view = new CaseViewBuilder(request).ofCase(opened);
               String heading = named(view.title(), view.reference());
               return view.assessment()
                   .review(item.review())

@@ -113,7 +113,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
 
   /** Returns the answers that follow from the contents of the pack, by question id. */
   private Map<String, Boolean> knownAnswers(PapersTask task) {
-    LoadedCase loaded = request.data().cases().load(task.row().id(), request.now());
+    LoadedCase loaded = request.load(task.row().id());
     PackedEntries packed =
         new PackedEntries(
             task.row().id(),
@@ -139,12 +139,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
     if (preparer.packs().isEmpty() && preparer.pending().isEmpty()) {
       throw refused("There are no papers to send.", "Put a case or an item on the agenda first.");
     }
-    preparer
-        .obstacle()
-        .ifPresent(
-            reason -> {
-              throw RollbackException.refused(reason);
-            });
+    RollbackException.refuseIfAny(preparer.obstacle());
     Set<String> asked =
         preview().questions().stream()
             .map(question -> question.field().id())
@@ -191,7 +186,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
     own.keySet()
         .retainAll(questions(task).stream().map(question -> question.field().id()).toList());
     Step step = task.status().step();
-    LoadedCase loaded = request.data().cases().load(task.row().id(), request.now());
+    LoadedCase loaded = request.load(task.row().id());
     Authority authority = request.authority();
     boolean owns =
         step.owner()
@@ -218,7 +213,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
   }
 
   private List<PathwayQuestion> questions(PapersTask task) {
-    Facts facts = request.data().cases().load(task.row().id(), request.now()).assessment().facts();
+    Facts facts = request.load(task.row().id()).assessment().facts();
     return task.status().step().questions().stream()
         .filter(question -> question.applies("", facts))
         .toList();
@@ -237,7 +232,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
 
   /** Ends the task of sending the pack in a case where no duty stands for it. */
   private void recordSent(MeetingStatus.ItemStanding item) {
-    LoadedCase loaded = request.data().cases().load(item.caseId(), request.now());
+    LoadedCase loaded = request.load(item.caseId());
     boolean outstanding =
         loaded
             .assessment()
@@ -259,13 +254,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
   private Stream<PapersTask> tasks(MeetingStatus.ItemStanding item) {
     CaseRow row = request.caseById(item.caseId()).orElseThrow();
     boolean inPack = isInPack(item);
-    return request
-        .data()
-        .cases()
-        .load(row.id(), request.now())
-        .assessment()
-        .review(item.review())
-        .stream()
+    return request.load(row.id()).assessment().review(item.review()).stream()
         .flatMap(review -> review.steps().stream())
         .filter(
             status ->
@@ -303,7 +292,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
   }
 
   private boolean reads(PersonId person, MeetingStatus.ItemStanding item) {
-    LoadedCase loaded = request.data().cases().load(item.caseId(), request.now());
+    LoadedCase loaded = request.load(item.caseId());
     return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open()
         && Engine.visibility(loaded.caseFile(), loaded.assessment(), person).reads(item.review());
   }

@@ -65,11 +65,7 @@ public class PackService {
   private static PackListView list(RequestContext request, PackTarget target, PackContent content) {
     List<PackRow> rows = PackPreparer.of(request, target, content).packs();
     boolean canCreate = canCreate(request.caller());
-    content
-        .inCase()
-        .ifPresent(
-            caseView ->
-                request.accessLog().logAccess(request.caller(), ReadKind.CASE, caseView.id()));
+    content.inCase().ifPresent(caseView -> request.logAccess(ReadKind.CASE, caseView.id()));
     return new PackListView(
         request.caller(),
         target,

@@ -55,7 +55,7 @@ record PackViewBuilder(
     all.parts().stream()
         .filter(part -> shown.contains(part.key()) && !part.caseId().isEmpty())
         .forEach(part -> cases.add(part.caseId()));
-    cases.forEach(id -> request.accessLog().logPaper(request.caller(), name(), false, id));
+    cases.forEach(id -> request.logPaper(name(), id));
     if (of instanceof PackTarget.OfMeeting meeting && shown.contains(PackContent.AGENDA)) {
       new BusinessViewBuilder(request).logHandovers(meeting.body(), meeting.meeting());
     }

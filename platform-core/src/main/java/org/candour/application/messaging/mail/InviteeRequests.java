@@ -57,8 +57,8 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
   }
 
   private MailItem render(String caseId, Task task, MailSender sender, boolean reminder) {
-    CaseRow row = context.tx().cases().byId(context.partnership(), caseId).orElseThrow();
-    LoadedCase loaded = context.data().cases().load(row, context.now());
+    CaseRow row = context.caseById(caseId).orElseThrow();
+    LoadedCase loaded = context.load(row);
     MailItem request =
         new TaskMailRenderer(context, sender)
             .task(MailKind.YOURS, task, loaded.assessment(), row.reference());
@@ -92,7 +92,7 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
     if (reserved.isEmpty()) {
       return false;
     }
-    LoadedCase loaded = context.data().cases().load(caseId, context.now());
+    LoadedCase loaded = context.load(caseId);
     CaseFile now = loaded.caseFile();
     CaseFile joined =
         new CaseFile(

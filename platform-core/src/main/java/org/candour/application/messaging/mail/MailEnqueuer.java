@@ -1,5 +1,9 @@
 package org.candour.application.messaging.mail;
 
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.request.LoadedCase;
+import java.util.Optional;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -40,8 +44,13 @@ public record MailEnqueuer(
   }
 
   public <R> R repository(Class<R> type) {
-    return tx.repository(type);
-  }
+    return tx.repository(type); }
+
+public Optional<CaseRow> caseById(String id) { return tx.cases().byId(partnership, id); }
+
+public LoadedCase load(CaseRow row) { return data.cases().load(row, now); }
+
+public LoadedCase load(String caseId) { return data.cases().load(caseId, now); }
 
   /**
    * Returns the people who can be emailed. Always empty in a sandbox, whose users are demo users.

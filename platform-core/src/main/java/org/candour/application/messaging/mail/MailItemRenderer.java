@@ -117,10 +117,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
           .render()
           .apply(new Notification.Mail(context, sender, row, Optional.empty()));
     }
-    return context
-        .tx()
-        .cases()
-        .byId(context.partnership(), row.subject())
+    return context.caseById(row.subject())
         .flatMap(
             caseRow ->
                 inCase(

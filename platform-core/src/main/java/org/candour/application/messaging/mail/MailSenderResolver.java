@@ -36,7 +36,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     members.removeIf(InvitedPerson::isProvisional);
     List<JournalEntry> entries = new ArrayList<>();
     for (OutboxRow row : rows) {
-      Optional<CaseRow> caseRow = context.tx().cases().byId(context.partnership(), row.subject());
+      Optional<CaseRow> caseRow = context.caseById(row.subject());
       if (caseRow.isPresent()) {
         CaseFile caseFile = data.cases().file(caseRow.get());
         members.removeAll(Engine.access(caseFile).excluded().keySet());

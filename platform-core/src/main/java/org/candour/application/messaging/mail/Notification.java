@@ -56,7 +56,7 @@ record Notification(
     }
 
     LoadedCase loaded() {
-      return context.data().cases().load(caseRow(), context.now());
+      return context.load(caseRow());
     }
 
     TaskMailRenderer tasks() {

@@ -72,44 +72,20 @@ public record OutboxRow(
 
   /** Returns a copy that is sent as its own email, without batching. */
   public OutboxRow unbatched(Instant from) {
-    return new OutboxRow(
-        id,
-        person,
-        kind,
-        subject,
-        about,
-        occurrence,
-        queuedAt,
-        id,
-        attempts,
-        state,
-        failureCode,
-        from,
-        endedAt,
-        webhookId);
+    return inMessage(id, attempts, from, webhookId);
   }
 
   /** Returns a copy that is delivered to a webhook, immediately and without batching. */
   public OutboxRow toWebhook(String webhookId) {
-    return new OutboxRow(
-        id,
-        person,
-        kind,
-        subject,
-        about,
-        occurrence,
-        queuedAt,
-        id,
-        attempts,
-        state,
-        failureCode,
-        nextAt,
-        endedAt,
-        webhookId);
+    return inMessage(id, attempts, nextAt, webhookId);
   }
 
   /** Returns a copy assigned to this email, with one more attempt counted. */
   public OutboxRow withAttempt(String mailId) {
+    return inMessage(mailId, attempts + 1, nextAt, webhookId);
+  }
+
+  private OutboxRow inMessage(String mailId, int attempts, Instant nextAt, String webhookId) {
     return new OutboxRow(
         id,
         person,
@@ -119,7 +95,7 @@ public record OutboxRow(
         occurrence,
         queuedAt,
         mailId,
-        attempts + 1,
+        attempts,
         state,
         failureCode,
         nextAt,

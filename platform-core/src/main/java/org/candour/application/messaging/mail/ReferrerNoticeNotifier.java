@@ -74,7 +74,7 @@ record ReferrerNoticeNotifier(MailEnqueuer context) {
 
   /** Empty if the notice is no longer due, or the address has been erased. */
   Optional<RenderedMail> render(OutboxRow row, Framework framework, MailSender sender) {
-    LoadedCase loaded = context.data().cases().load(row.subject(), context.now());
+    LoadedCase loaded = context.load(row.subject());
     ReviewStepKey key = NoticeQueries.step(row);
     Optional<ReviewStatus> review = loaded.assessment().review(key.review());
     Optional<Step> due =

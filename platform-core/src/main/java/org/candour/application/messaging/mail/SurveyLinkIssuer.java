@@ -89,8 +89,7 @@ public record SurveyLinkIssuer(MailEnqueuer context) {
         new SurveyRepository.Survey(row.subject(), about[1], SurveyAudience.valueOf(about[2]));
     long recipient = Long.parseLong(about[3]);
     Course course =
-        new LearningJournal(
-                context.data().cases().load(row.subject(), context.now()).journal().entries())
+        new LearningJournal(context.load(row.subject()).journal().entries())
             .course(survey.review());
     MailItem item =
         MailItem.of(

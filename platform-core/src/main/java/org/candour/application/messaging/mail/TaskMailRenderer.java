@@ -110,13 +110,10 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
 
   /** Words a task for a recipient who is not a user, if it is still outstanding. */
   Optional<MailItem> outstandingTask(OutboxRow row, String code) {
-    return context
-        .tx()
-        .cases()
-        .byId(context.partnership(), row.subject())
+    return context.caseById(row.subject())
         .flatMap(
             caseRow -> {
-              LoadedCase loaded = context.data().cases().load(caseRow, context.now());
+              LoadedCase loaded = context.load(caseRow);
               return find(new CaseTasks(loaded.caseFile(), loaded.assessment()), code)
                   .map(
                       task ->

@@ -137,16 +137,16 @@ public class WebhookService {
 
   private NewSecret register(CommandContext context, WebhookCommand.TellProgram tellProgram) {
     WebhookUrlValidator address = new WebhookUrlValidator(tellProgram.address(), guard);
-    address.validate().ifPresent(WebhookService::refuse);
+    RollbackException.refuseIfAny(address.validate());
     if (SandboxId.isSandbox(context.partnership())) {
-      refuse(
+      throw RollbackException.refused(
           Reason.integrity(
                   WebhookUrlValidator.FIELD, "Integrations are not available in the practice area.")
               .withRemedy("Add it in the live partnership."));
     }
     if (context.repository(WebhookRepository.class).all(context.partnership()).size()
         >= MAX_WEBHOOKS) {
-      refuse(
+      throw RollbackException.refused(
           Reason.integrity(
                   WebhookUrlValidator.FIELD,
                   "You can have up to " + MAX_WEBHOOKS + " integrations.")
@@ -192,12 +192,13 @@ public class WebhookService {
         .filter(kind -> !known.contains(kind))
         .findFirst()
         .ifPresent(
-            kind ->
-                refuse(
-                    Reason.input("kinds", "There is no type of change called “" + kind + "”.")
-                        .withRemedy(
-                            SpellingSuggester.didYouMean(kind, known)
-                                .orElse("Use one of: " + String.join(", ", known) + "."))));
+            kind -> {
+              throw RollbackException.refused(
+                  Reason.input("kinds", "There is no type of change called “" + kind + "”.")
+                      .withRemedy(
+                          SpellingSuggester.didYouMean(kind, known)
+                              .orElse("Use one of: " + String.join(", ", known) + ".")));
+            });
     return asked.isEmpty() ? known : asked;
   }
 
@@ -222,15 +223,7 @@ public class WebhookService {
 
   /** Records the destination, and who chose it, in the partnership's journal. */
   private static void appendToJournal(CommandContext context, WebhookRow row, boolean active) {
-    PartnershipJournal journal = PartnershipJournal.of(context.request());
-    journal.append(
-        journal.journal(),
-        context.proposal(List.of(new ProgramTold(row.id(), row.server(), row.kinds(), active))),
-        false,
-        context.caller().framework());
-  }
-
-  private static void refuse(Reason reason) {
-    throw RollbackException.refused(reason);
+    PartnershipJournal.append(
+        context, List.of(new ProgramTold(row.id(), row.server(), row.kinds(), active)));
   }
 }

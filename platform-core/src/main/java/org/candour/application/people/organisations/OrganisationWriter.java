@@ -22,7 +22,7 @@ public record OrganisationWriter(CommandContext context) {
   public String add(OrganisationDetails details) {
     PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
     String id = Directory.in(journal.entries()).nextId(context.caller().framework());
-    append(journal, List.of(toEvent(id, details, false)));
+    PartnershipJournal.append(context, journal, List.of(toEvent(id, details, false)));
     return id;
   }
 
@@ -47,20 +47,13 @@ public record OrganisationWriter(CommandContext context) {
       result.add(id);
     }
     if (!events.isEmpty()) {
-      append(journal, events);
+      PartnershipJournal.append(context, journal, events);
     }
     return result;
   }
 
   void change(String id, OrganisationDetails details, boolean archived) {
-    append(
-        PartnershipJournal.of(context.request()).journal(),
-        List.of(toEvent(id, details, archived)));
-  }
-
-  private void append(PartnershipData.StoredJournal journal, List<JournalEvent> events) {
-    PartnershipJournal.of(context.request())
-        .append(journal, context.proposal(events), false, context.caller().framework());
+    PartnershipJournal.append(context, List.of(toEvent(id, details, archived)));
   }
 
   private static OrganisationEvent.OrganisationRecorded toEvent(

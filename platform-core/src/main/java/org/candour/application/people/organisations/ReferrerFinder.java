@@ -137,7 +137,7 @@ record ReferrerFinder(RequestContext request) {
         .caseById(caseId)
         .flatMap(request::open)
         .filter(opened -> opened.undeclared().isEmpty())
-        .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+        .map(opened -> new CaseViewBuilder(request).ofCase(opened))
         .map(view -> in(view, request.data().directory()))
         .orElse(Map.of());
   }

@@ -22,6 +22,7 @@ import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.reporting.summary.SummaryProjector;
+import org.candour.application.work.search.Batches;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
@@ -137,8 +138,7 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
     List<String> ids =
         store.inTransactionWithRetry(
             tx -> tx.repository(TaskRepository.class).dependingOnPeople(partnership));
-    for (int first = 0; first < ids.size(); first += BATCH_SIZE) {
-      List<String> batch = ids.subList(first, Math.min(ids.size(), first + BATCH_SIZE));
+    for (List<String> batch : Batches.of(ids, BATCH_SIZE)) {
       store.inTransactionWithRetry(tx -> refreshTasks(partnership, batch, tx));
     }
   }

@@ -18,6 +18,7 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.records.copies.SentReportProtector;
+import org.candour.application.work.search.Batches;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
@@ -42,8 +43,7 @@ record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource c
         store.inTransactionWithRetry(
             tx -> tx.repository(DisclosureRepository.class).possiblyUnprotected(partnership));
     int read = 0;
-    for (int first = 0; first < rows.size(); first += BATCH_SIZE) {
-      List<CaseRow> batch = rows.subList(first, Math.min(rows.size(), first + BATCH_SIZE));
+    for (List<CaseRow> batch : Batches.of(rows, BATCH_SIZE)) {
       read += store.inTransactionWithRetry(tx -> protect(partnership, batch, tx));
     }
     return read;

@@ -16,7 +16,6 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CalendarEvent;
@@ -71,8 +70,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
   public Outcome<ClosureImpact> forecastImpact(TenantUser user, CalendarCommand.CloseDays command) {
     try {
       return Outcome.of(
-          queries.find(user, ReadKind.CASE, request -> Optional.of(impact(request, command))),
-          "partnership");
+          queries.find(user, request -> Optional.of(impact(request, command))), "partnership");
     } catch (RollbackException refused) {
       return refused.outcome();
     }
@@ -128,7 +126,6 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
   public Optional<ClosureImpact> forecastImpact(TenantUser user, long sequence) {
     return queries.find(
         user,
-        ReadKind.CASE,
         request ->
             Engine.closures(partnershipJournal(request).journal().entries())
                 .at(sequence)
@@ -162,11 +159,8 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
     PartnershipJournal journal = partnershipJournal(context.request());
     PartnershipData.StoredJournal before = journal.journal();
     PartnershipData.StoredJournal after =
-        journal.append(
-            before,
-            context.proposal(List.of(toEvent(context.request(), command, before))),
-            false,
-            context.caller().framework());
+        PartnershipJournal.append(
+            context, before, List.of(toEvent(context.request(), command, before)));
     WorkingCalendar calendar =
         new CalendarVersionBuilder(context.request()).applyChanges(before, after);
     return view(context.request(), Engine.closures(after.entries()), calendar);

@@ -260,10 +260,7 @@ public record CaseMigrationService(
                   "The move would now change this case in a way that the check did not show.")
               .withRemedy("Check the live cases again."));
     }
-    handler.append(
-        opened.row(),
-        opened.journal(),
-        List.of(Engine.migrationEvent(opened.caseFile(), opened.assessment(), to)));
+    handler.append(opened, Engine.migrationEvent(opened.caseFile(), opened.assessment(), to));
     return new CommandRunner.Written<>(row.reference(), row.reference());
   }
 

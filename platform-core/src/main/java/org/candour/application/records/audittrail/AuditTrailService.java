@@ -27,9 +27,7 @@ public record AuditTrailService(QueryRunner queries) {
   public List<StoredEntry> entries(TenantUser user, String reference) {
     return queries
         .find(
-            user,
-            ReadKind.CASE,
-            request -> request.open(reference).map(openedCase -> stored(request, openedCase)))
+            user, request -> request.open(reference).map(openedCase -> stored(request, openedCase)))
         .orElse(List.of());
   }
 
@@ -42,7 +40,7 @@ public record AuditTrailService(QueryRunner queries) {
    * Returns the partnership's own journal and logs the access. Empty if the user may not read it.
    */
   public Optional<PeopleHistory> ofPartnership(TenantUser user) {
-    return queries.find(user, ReadKind.CASE, AuditTrailService::ofPartnership);
+    return queries.find(user, AuditTrailService::ofPartnership);
   }
 
   private static Optional<PeopleHistory> ofPartnership(RequestContext request) {
@@ -87,9 +85,7 @@ public record AuditTrailService(QueryRunner queries) {
    */
   public Optional<ListRows.Page<ListRows.AccessLogRow>> accessLog(TenantUser user, int page) {
     return queries.find(
-        user,
-        ReadKind.CASE,
-        request -> accessLog(request, Ids.ofPartnership(user.partnership()), page));
+        user, request -> accessLog(request, Ids.ofPartnership(user.partnership()), page));
   }
 
   /**
@@ -115,7 +111,7 @@ public record AuditTrailService(QueryRunner queries) {
     if (!request.caller().canSeeAccessLog()) {
       return Optional.empty();
     }
-    request.accessLog().logAccess(request.caller(), ReadKind.READINGS, subject);
+    request.logAccess(ReadKind.READINGS, subject);
     return Optional.of(request.accessLog().of(subject, page, request.data().names()));
   }
 }

@@ -84,8 +84,7 @@ public class CaseExportService {
         user,
         kind,
         reference,
-        (request, opened) ->
-            making.apply(request, new CaseViewBuilder(request).ofCase(opened, Optional.empty())));
+        (request, opened) -> making.apply(request, new CaseViewBuilder(request).ofCase(opened)));
   }
 
   /** Returns whether the entry is a decision that can be proved. */

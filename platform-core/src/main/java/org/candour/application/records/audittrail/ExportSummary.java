@@ -9,7 +9,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.ExportEntrySelector;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.Attendee;
-import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
@@ -182,22 +181,14 @@ public record ExportSummary(
       new TreeMap<>(entry.verdict().criteria())
           .forEach(
               (rule, finding) -> {
-                lines.add("   Rule " + rule + ": " + answer(finding.answer()));
+                lines.add("   Rule " + rule + ": " + finding.answer().displayText());
                 finding(finding, 2);
               });
     }
 
     private void finding(Finding finding, int depth) {
-      lines.add("   ".repeat(depth) + answer(finding.answer()) + " - " + finding.says());
+      lines.add("   ".repeat(depth) + finding.answer().displayText() + " - " + finding.says());
       finding.parts().forEach(part -> finding(part, depth + 1));
-    }
-
-    private static String answer(Answer answer) {
-      return switch (answer) {
-        case YES -> "yes";
-        case NO -> "no";
-        case NOT_KNOWN -> "not known";
-      };
     }
 
     private void sitting() {

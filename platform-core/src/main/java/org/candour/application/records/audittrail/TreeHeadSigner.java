@@ -23,6 +23,7 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.StoredPartnership;
+import org.candour.application.work.search.Batches;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.candour.proof.ExternalHeadStore;
@@ -305,9 +306,7 @@ public class TreeHeadSigner {
       }
       List<String> subjects = new ArrayList<>(changed.keySet());
       List<List<String>> batches = new ArrayList<>();
-      for (int from = 0; from < subjects.size(); from += JOURNAL_BATCH_SIZE) {
-        List<String> batch =
-            subjects.subList(from, Math.min(subjects.size(), from + JOURNAL_BATCH_SIZE));
+      for (List<String> batch : Batches.of(subjects, JOURNAL_BATCH_SIZE)) {
         Map<String, List<TreeHeadRepository.Link>> links = heads.links(partnership, batch);
         batches.add(batch);
         for (String subject : batch) {

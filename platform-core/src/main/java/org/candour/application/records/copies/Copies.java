@@ -136,7 +136,7 @@ public final class Copies {
    */
   public Copies includingReferrals() {
     if (words.hasFullNames()) {
-      Facts facts = request.data().cases().load(row, request.now()).assessment().facts();
+      Facts facts = request.load(row).assessment().facts();
       Family family =
           Family.of(ownJournal, Instant.MAX).withFacts(facts, request.caller().framework());
       var found = new ReferralCopies(request, fileTexts, words, words.peopleIn(family));

@@ -149,7 +149,6 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
     if (scope instanceof ErasureScope.Case record) {
       return queries.ofCase(
           user,
-          ReadKind.CASE,
           record.reference(),
           (request, opened) ->
               inventory(request, scope).map(inventory -> query.apply(request, inventory)));

@@ -73,7 +73,7 @@ record InventoryBuilder(RequestContext request) {
           OrganisationEvent.OrganisationRecorded.LOCATION);
 
   Inventory ofCase(RequestContext.OpenedCase opened) {
-    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    CaseView view = new CaseViewBuilder(request).ofCase(opened);
     Map<Long, JournalEntry> visible =
         view.history().stream().collect(Collectors.toMap(JournalEntry::sequence, entry -> entry));
     CaseEntryFormatter formatter = view.formatter();

@@ -124,11 +124,7 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
                 MeetingRecords.in(journal).getOrDefault(minutes.row().meeting(), List.of()))
             .isPresent();
     boolean caseHeld =
-        minutes
-            .caseId()
-            .flatMap(
-                id -> Engine.erasureHold(context.data().cases().load(id, context.now()).caseFile()))
-            .isPresent();
+        minutes.caseId().flatMap(id -> Engine.erasureHold(context.load(id).caseFile())).isPresent();
     if (meetingHeld || caseHeld) {
       Reason held =
           Reason.integrity(

@@ -78,15 +78,8 @@ public record PrivacyNoticeService(CommandRunner runner, QueryRunner queries) {
         answers.put(detail.key(), new Value.Text(command.text(detail).strip()));
       }
     }
-    PartnershipJournal journal = PartnershipJournal.of(context.request());
     JournalEvent saved = new PrivacyEvent.PrivacyNoticeSaved(command.published(), answers);
-    return notice(
-        context.request(),
-        journal.append(
-            journal.journal(),
-            context.proposal(List.of(saved)),
-            false,
-            context.caller().framework()));
+    return notice(context.request(), PartnershipJournal.append(context, List.of(saved)));
   }
 
   private static PrivacyNotice notice(

@@ -144,10 +144,7 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
     return cases.contains(caseId)
         && cases.stream()
             .filter(other -> !other.equals(caseId))
-            .allMatch(
-                other ->
-                    Engine.erasureHold(request.data().cases().load(other, request.now()).caseFile())
-                        .isEmpty());
+            .allMatch(other -> Engine.erasureHold(request.load(other).caseFile()).isEmpty());
   }
 
   private Optional<CaseNotes> notes(RetainedRecordId.Meeting of, String caseId) {

@@ -41,7 +41,6 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
   public Optional<RetentionView.Listed> list(TenantUser user, boolean withReferrals) {
     return queries.find(
         user,
-        ReadKind.CASE,
         request ->
             records(request)
                 .map(
@@ -65,7 +64,6 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     }
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         recordId.subject(),
         (request, opened) ->
             records(request).map(retentionQueries -> retentionQueries.view(opened)));
@@ -108,7 +106,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     RequestContext.OpenedCase opened = cases.context().openCase(reference);
     Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.empty());
     if (hold.isPresent()) {
-      cases.append(opened.row(), opened.journal(), List.of(hold.get()));
+      cases.append(opened, hold.get());
     } else {
       erase(cases, queries, opened);
     }
@@ -128,9 +126,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
       CaseCommandHandler cases, RetentionQueries queries, RequestContext.OpenedCase opened) {
     if (cases.context().caller().inBusinessUnit()) {
       List<Reason> against = queries.view(opened).against();
-      if (!against.isEmpty()) {
-        throw RollbackException.refused(against);
-      }
+      RollbackException.refuseIfAny(against);
     }
     cases.erase(opened.row(), opened.journal(), RetentionQueries.erasure(queries.status(opened)));
     for (RetentionQueries.CaseNotes notes : queries.notes(opened.row())) {
@@ -172,11 +168,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
     PartnershipJournal journal = PartnershipJournal.of(context.request());
     Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.of(recordId.person()));
     if (hold.isPresent()) {
-      journal.append(
-          journal.journal(),
-          context.proposal(List.of(hold.get())),
-          false,
-          context.caller().framework());
+      PartnershipJournal.append(context, List.of(hold.get()));
     } else {
       journal.erase(
           journal.journal(),

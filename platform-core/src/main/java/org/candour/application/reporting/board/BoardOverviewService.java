@@ -31,7 +31,6 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 
 /** Queries for the partnership overview. Agency contacts and reviewers have none. */
@@ -52,7 +51,7 @@ public record BoardOverviewService(QueryRunner queries) {
         (request, year) ->
             new Position(
                 request.caller(),
-                LondonTime.dayOf(request.now()),
+                request.today(),
                 new PaperLayout(new BoardPaper(request).current(false))));
   }
 

@@ -160,6 +160,6 @@ record BoardPaper(RequestContext request) {
   }
 
   private LocalDate today() {
-    return LondonTime.dayOf(request.now());
+    return request.today();
   }
 }

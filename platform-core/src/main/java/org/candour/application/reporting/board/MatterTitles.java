@@ -27,7 +27,7 @@ record MatterTitles(RequestContext request, ReviewSummaries summaries, boolean c
   }
 
   private Optional<String> title(RequestContext.OpenedCase opened) {
-    request.accessLog().logAccess(request.caller(), ReadKind.ACTIONS, opened.row().id());
+    request.logAccess(ReadKind.ACTIONS, opened.row().id());
     return new MatterAnswers(
             Engine.visibleTo(opened.caseFile(), opened.assessment(), request.person()).journal(),
             request.now())

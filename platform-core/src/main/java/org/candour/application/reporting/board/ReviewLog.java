@@ -163,13 +163,7 @@ public record ReviewLog(
     if (review.imported() || review.decision().isEmpty()) {
       return "";
     }
-    return request
-        .data()
-        .cases()
-        .load(review.subject(), request.now())
-        .assessment()
-        .review(review.review())
-        .stream()
+    return request.load(review.subject()).assessment().review(review.review()).stream()
         .flatMap(status -> status.steps().stream())
         .filter(
             step ->

@@ -122,7 +122,7 @@ final class WaitingItems {
     List<String> cases =
         open.keySet().stream().map(SummaryRepository.ReviewKey::caseId).distinct().toList();
     Map<String, List<Task>> tasks =
-        request.tx().repository(TaskRepository.class).ofCases(request.partnership(), cases);
+        request.repository(TaskRepository.class).ofCases(request.partnership(), cases);
     record Waiting(ReviewSummary review, Task task) {}
     return open.values().stream()
         .flatMap(

@@ -7,7 +7,6 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
-import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 
 /** Reads the partnership's figures for the caller. It shows no case, so it logs no access. */
@@ -21,7 +20,7 @@ public record FigureQuery(RequestContext request) {
 
   /** Returns the current year of the annual report. */
   public ReportPeriod currentYear() {
-    return Figures.yearOf(request.caller().framework(), LondonTime.dayOf(request.now()));
+    return Figures.yearOf(request.caller().framework(), request.today());
   }
 
   private Figures thisYear(ReviewSummaries summaries) {
@@ -41,7 +40,6 @@ public record FigureQuery(RequestContext request) {
     Figures unsettled = thisYear(summaries().readToCountUnsettled(year.first()));
     SummaryRepository.Timeliness settled =
         request
-            .tx()
             .repository(SummaryRepository.class)
             .settledTimeliness(
                 request.partnership(), YearMonth.from(year.first()), YearMonth.from(year.last()));

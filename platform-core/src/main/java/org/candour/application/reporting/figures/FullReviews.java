@@ -29,10 +29,6 @@ public final class FullReviews {
     return framework;
   }
 
-  public boolean isStatutory(ReviewSummary review) {
-    return isFull(review, ReviewConcepts.STATUTORY_OUTCOMES);
-  }
-
   public boolean isStatutoryOrDiscretionary(ReviewSummary review) {
     return isFull(review, ReviewConcepts.FULL_OUTCOMES);
   }

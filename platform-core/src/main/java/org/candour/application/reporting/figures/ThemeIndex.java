@@ -40,7 +40,7 @@ public final class ThemeIndex {
   public ThemeIndex(RequestContext request) {
     this(
         new ReviewSummaryQuery(request).projector(),
-        request.tx().repository(HistoryRepository.class).withoutText(request.partnership()));
+        request.repository(HistoryRepository.class).withoutText(request.partnership()));
   }
 
   /** Leaves out the imported reviews that found nothing from this day on. */

@@ -35,7 +35,6 @@ import org.candour.domain.learning.Themes;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessRecord;
@@ -107,7 +106,7 @@ record ActionTracker(CommandContext context) {
     // A plan made elsewhere may have no measures of success. That is flagged, not refused.
     CommandOptions options = context.options().forFollowUp().with(Strictness.LENIENT);
     new CaseCommandHandler(new CommandContext(context.request(), options))
-        .append(home.row(), home.journal(), entries.events);
+        .append(home, entries.events);
     return review.withItems(review.items().stream().map(entries::marked).toList());
   }
 
@@ -154,7 +153,7 @@ record ActionTracker(CommandContext context) {
     private final Map<String, String> ids = new HashMap<>();
 
     Entries(RequestContext.OpenedCase home, NamedOwners owners, RequestContext request) {
-      this.today = LondonTime.dayOf(request.now());
+      this.today = request.today();
       this.themes = request.data().history().themes(today);
       this.home = home;
       this.owners = owners;

@@ -138,7 +138,7 @@ final class HistoryImport implements TableImport {
                     .flatMap(change -> change.toTrack().stream())
                     .map(HistoryCommand.TrackImportedActions.Selected::new)
                     .toList());
-    context.tx().repository(HistoryRepository.class).save(context.partnership(), tracked);
+    context.repository(HistoryRepository.class).save(context.partnership(), tracked);
   }
 
   private ImportService imports() {

@@ -4,14 +4,12 @@ import java.util.List;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.learning.Themes;
-import org.candour.domain.time.LondonTime;
 
 /** Turns the ids in imported history into the policy's names. */
 public record HistoryNames(Framework framework, Themes allThemes) {
   static HistoryNames of(RequestContext request) {
     return new HistoryNames(
-        request.caller().framework(),
-        request.data().history().themes(LondonTime.dayOf(request.now())));
+        request.caller().framework(), request.data().history().themes(request.today()));
   }
 
   /** Returns an agency's name; empty for an action that no one agency owns. */

@@ -35,7 +35,6 @@ import org.candour.application.records.copies.HistoryQuotations;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.LondonTime;
 
 /**
  * Imported history. The business unit imports and removes it, and the scrutineer can also read it.
@@ -68,8 +67,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static HistoryTarget target(RequestContext request, HistoryContents contents) {
-    AccessScope scope =
-        new AccessScope(request.person(), true, Set.of(), LondonTime.dayOf(request.now()));
+    AccessScope scope = new AccessScope(request.person(), true, Set.of(), request.today());
     List<PastReview> stored = repository(request).all(request.partnership());
     VisibleHistory history = new VisibleHistory(request);
     List<PastReview> visible = history.among(stored).stream().map(history::worded).toList();
@@ -80,7 +78,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         NamedOwners.of(request),
         stored,
         contents == HistoryContents.ACTIONS
-            ? PlanHolders.of(visible, cases, LondonTime.dayOf(request.now()))
+            ? PlanHolders.of(visible, cases, request.today())
             : visible,
         cases.stream().map(CaseRow::reference).collect(Collectors.toSet()),
         request.now());
@@ -212,9 +210,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         request -> {
           Optional<T> shown = canRead(request) ? query.apply(request) : Optional.empty();
           if (shown.isPresent()) {
-            request
-                .accessLog()
-                .logPaper(request.caller(), title, false, Ids.ofPartnership(request.partnership()));
+            request.logPaper(title, Ids.ofPartnership(request.partnership()));
           }
           return shown;
         });
@@ -337,11 +333,10 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   /** Read the journal before the history, so that a change in between is a write conflict. */
   static void append(
       CommandContext context, PartnershipData.StoredJournal journal, HistoryEvent event) {
-    PartnershipJournal.of(context.request())
-        .append(journal, context.proposal(List.of(event)), false, context.caller().framework());
+    PartnershipJournal.append(context, journal, List.of(event));
   }
 
   private static HistoryRepository repository(RequestContext request) {
-    return request.tx().repository(HistoryRepository.class);
+    return request.repository(HistoryRepository.class);
   }
 }

@@ -24,16 +24,14 @@ public record PastReviewContinuation(CommandContext context) {
       throw RollbackException.notFound("past review");
     }
     PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
-    HistoryRepository repository = context.tx().repository(HistoryRepository.class);
+    HistoryRepository repository = context.repository(HistoryRepository.class);
     PastReview review =
         repository
             .find(context.partnership(), pastReviewId)
             .filter(PastReview::countsAsReview)
             .orElseThrow(PastReviewContinuation::unavailable);
     HistoryService.append(
-        new CommandContext(context.request(), context.options().forFollowUp()),
-        journal,
-        new HistoryEvent.HistoryImported(List.of(review.id()), 0));
+        context.forFollowUp(), journal, new HistoryEvent.HistoryImported(List.of(review.id()), 0));
     repository.save(context.partnership(), List.of(review.continuedBy(LiveCase.of(by))));
   }
 

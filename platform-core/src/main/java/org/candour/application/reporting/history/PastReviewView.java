@@ -8,7 +8,6 @@ import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.RetentionRules;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
@@ -31,7 +30,7 @@ public record PastReviewView(
         new PastReviewSummariser(request.data()).summarise(review),
         HistoryNames.of(request),
         framework.retention().ofCase(List.of(review.type())),
-        LondonTime.dayOf(request.now()));
+        request.today());
   }
 
   /**

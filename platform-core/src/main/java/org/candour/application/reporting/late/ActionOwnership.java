@@ -34,8 +34,7 @@ public final class ActionOwnership {
             .isEmpty()) {
       return false;
     }
-    List<JournalEntry> journal =
-        request.data().cases().load(holder.subject(), request.now()).journal().entries();
+    List<JournalEntry> journal = request.load(holder.subject()).journal().entries();
     return new MatterAnswers(journal, request.now()).group().equals(Optional.of(body));
   }
 }

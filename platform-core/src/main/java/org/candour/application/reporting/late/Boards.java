@@ -20,7 +20,6 @@ import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.DutyHistory;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -89,7 +88,7 @@ public final class Boards {
   }
 
   private static Optional<LocalDate> lastMeeting(RequestContext request, String body) {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     List<JournalEntry> journal =
         request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
     return DutyHistory.in(body, journal, today).meetings().getOrDefault(body, List.of()).stream()

@@ -17,7 +17,6 @@ import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reporting.summary.UnfinishedWork;
 import org.candour.domain.rule.Sentence;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -173,6 +172,6 @@ public record LateListQuery(RequestContext request) {
   }
 
   private LocalDate today() {
-    return LondonTime.dayOf(request.now());
+    return request.today();
   }
 }

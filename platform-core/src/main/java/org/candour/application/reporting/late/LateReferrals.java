@@ -22,7 +22,6 @@ record LateReferrals(RequestContext request) {
   Stream<SingleTask> waiting() {
     ReferralAccess access = ReferralAccess.of(request);
     return request
-        .tx()
         .repository(PublicReferralRepository.class)
         .waitingSince(request.partnership(), LondonTime.endOf(lastLateArrival()))
         .stream()
@@ -58,7 +57,7 @@ record LateReferrals(RequestContext request) {
    * Returns a day after which no late referral arrived, so that a flood of new ones is not read.
    */
   private LocalDate lastLateArrival() {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     LocalDate earliest = today.minusMonths(1);
     List<ReviewType> types =
         request.data().history().versions().stream()

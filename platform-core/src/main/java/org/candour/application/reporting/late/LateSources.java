@@ -85,13 +85,11 @@ final class LateSources {
               row -> live.contains(List.of(row.caseId(), row.action())))
           .forEach((id, seen) -> plans.put(id, seen.plan()));
       request
-          .tx()
           .repository(DisclosureRepository.class)
           .tasks(request.partnership())
           .forEach(task -> cleared.remove(task.subject()));
     }
     request
-        .tx()
         .repository(HistoryRepository.class)
         .byIds(
             request.partnership(),
@@ -201,7 +199,7 @@ final class LateSources {
   }
 
   private LoadedCase load(ReviewSummary review) {
-    return request.data().cases().load(row(review), request.now());
+    return request.load(row(review));
   }
 
   private CaseRow row(ReviewSummary review) {

@@ -79,7 +79,7 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
   }
 
   private String survey(ReviewSummary row, Course course) {
-    SurveyRepository surveys = draft.request.tx().repository(SurveyRepository.class);
+    SurveyRepository surveys = draft.request.repository(SurveyRepository.class);
     SurveyRepository.Survey survey =
         new SurveyRepository.Survey(row.subject(), row.review(), SurveyAudience.PARTICIPANTS);
     int replies = surveys.replied(draft.request.partnership(), survey).size();

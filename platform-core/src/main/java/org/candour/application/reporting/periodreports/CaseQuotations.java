@@ -244,10 +244,10 @@ final class CaseQuotations {
         row.subject(),
         id -> {
           if (today.canOpen(row)) {
-            request.accessLog().logAccess(request.caller(), ReadKind.ACTIONS, id);
+            request.logAccess(ReadKind.ACTIONS, id);
           }
-          CaseRow stored = request.tx().cases().byId(request.partnership(), id).orElseThrow();
-          LoadedCase loaded = request.data().cases().load(stored, request.now());
+          CaseRow stored = request.caseById(id).orElseThrow();
+          LoadedCase loaded = request.load(stored);
           return new Source(
               loaded, request.data().cases().identifiersIn(stored, loaded.journal().entries()));
         });
@@ -257,7 +257,7 @@ final class CaseQuotations {
     return row.imported()
         ? imported.computeIfAbsent(
             row.subject(),
-            id -> request.tx().repository(HistoryRepository.class).find(request.partnership(), id))
+            id -> request.repository(HistoryRepository.class).find(request.partnership(), id))
         : Optional.empty();
   }
 }

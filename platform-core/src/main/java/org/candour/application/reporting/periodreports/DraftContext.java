@@ -103,7 +103,7 @@ final class DraftContext {
   }
 
   LoadedCase load(ReviewSummary row) {
-    return request.data().cases().load(row.subject(), request.now());
+    return request.load(row.subject());
   }
 
   /** Names an action's owner. A named school or surgery could lead a reader to the person. */

@@ -28,7 +28,7 @@ public final class FigureFreezer {
       return false;
     }
     RequestContext request = context.request();
-    LoadedCase loaded = request.data().cases().load(row.id(), request.now());
+    LoadedCase loaded = request.load(row.id());
     Optional<PeriodReportStatus> due =
         PeriodReportStatus.of(loaded.assessment(), loaded.journal().entries())
             .filter(status -> status.sent() && status.frozen().isEmpty());

@@ -66,8 +66,8 @@ record LocatedReport(
       Function<PeriodReportTemplate, Stream<ReportPeriod>> periods) {
     Map<YearMonth, LocatedReport> reports = new TreeMap<>(Comparator.reverseOrder());
     for (CaseRow row :
-        request.tx().repository(MatterRepository.class).ofType(request.partnership(), typeId)) {
-      LoadedCase loaded = request.data().cases().load(row, request.now());
+        request.repository(MatterRepository.class).ofType(request.partnership(), typeId)) {
+      LoadedCase loaded = request.load(row);
       PeriodReportStatus.of(loaded.assessment(), loaded.journal().entries())
           .ifPresent(
               status ->
@@ -80,7 +80,7 @@ record LocatedReport(
                           status.period(),
                           Optional.of(new Matter(row, loaded, status)))));
     }
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     Optional<ReviewType> type = request.caller().framework().pathway(typeId);
     Optional<PeriodReportTemplate> template = type.flatMap(PeriodReportTemplate::of);
     if (template.isPresent()) {

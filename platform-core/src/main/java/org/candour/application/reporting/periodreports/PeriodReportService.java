@@ -71,7 +71,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
   }
 
   private static List<Summary> list(RequestContext request) {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     Comparator<PeriodReportTemplate> largestFirst =
         Comparator.comparingInt(PeriodReportTemplate::months)
             .thenComparingInt(template -> template.sections().size())
@@ -99,7 +99,6 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
   public Optional<ReportKey> keyOf(TenantUser user, String reference) {
     return queries.find(
         user,
-        ReadKind.CASE,
         request ->
             request
                 .open(reference)
@@ -144,7 +143,6 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
     return queries
         .find(
             user,
-            ReadKind.CASE,
             request ->
                 LocatedReport.find(request, key)
                     .filter(LocatedReport::canEdit)
@@ -194,7 +192,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
     request.accessLog().logComparison(request.caller());
     if (report.matter().isPresent()) {
       String matterId = report.matter().get().row().id();
-      request.accessLog().logPaper(request.caller(), report.type().name(), false, matterId);
+      request.logPaper(report.type().name(), matterId);
     }
   }
 

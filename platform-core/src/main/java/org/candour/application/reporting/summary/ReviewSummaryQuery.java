@@ -23,7 +23,6 @@ import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.summary.CaseSummary;
@@ -58,7 +57,7 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   /** Returns enough to count the actions that are overdue today, however many cases there are. */
   public ReviewSummaries readToCountOverdueActions() {
-    LocalDate today = LondonTime.dayOf(request.now());
+    LocalDate today = request.today();
     return projector()
         .toCount(
             projector()
@@ -109,10 +108,7 @@ public record ReviewSummaryQuery(RequestContext request) {
     List<PastReview> imported =
         withHistory
             ? history()
-                .withLateActions(
-                    request.partnership(),
-                    LondonTime.dayOf(request.now()),
-                    droppedSince.isPresent())
+                .withLateActions(request.partnership(), request.today(), droppedSince.isPresent())
             : List.of();
     PastReviewSummariser past = new PastReviewSummariser(request.data());
     return new UnfinishedWork(
@@ -146,7 +142,7 @@ public record ReviewSummaryQuery(RequestContext request) {
   }
 
   private boolean hasHiddenStep(String caseId) {
-    LoadedCase loaded = request.data().cases().load(caseId, request.now());
+    LoadedCase loaded = request.load(caseId);
     return !Engine.visibleTo(loaded.caseFile(), loaded.assessment(), request.person())
         .hiddenSteps()
         .isEmpty();
@@ -154,7 +150,7 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   private ReviewSummaries read(Map<String, CaseSummary> cases, List<PastReview> imported) {
     return new ReviewSummaries(
-        LondonTime.dayOf(request.now()),
+        request.today(),
         projector().rows(cases, imported),
         access(cases, imported, hidden(cases, conflicts())));
   }
@@ -221,7 +217,7 @@ public record ReviewSummaryQuery(RequestContext request) {
         .flatMap(type -> ReviewOutcome.mainDecisions(type).stream())
         .map(Step::owner)
         .filter(Owner.OfBody.class::isInstance)
-        .anyMatch(body -> body.isHeldBy(request.person(), LondonTime.dayOf(request.now()), seats));
+        .anyMatch(body -> body.isHeldBy(request.person(), request.today(), seats));
   }
 
   private boolean hasDeclared(CaseSummary summary) {
@@ -233,10 +229,10 @@ public record ReviewSummaryQuery(RequestContext request) {
   }
 
   private HistoryRepository history() {
-    return request.tx().repository(HistoryRepository.class);
+    return request.repository(HistoryRepository.class);
   }
 
   private SummaryRepository repository() {
-    return request.tx().repository(SummaryRepository.class);
+    return request.repository(SummaryRepository.class);
   }
 }

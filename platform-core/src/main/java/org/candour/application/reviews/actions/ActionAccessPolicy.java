@@ -50,7 +50,7 @@ public record ActionAccessPolicy(RequestContext request) {
 
   /** Returns the visible actions of a case, or empty if there are none for the user. */
   public Optional<VisibleActions> visibleIn(CaseRow row) {
-    LoadedCase loaded = request.data().cases().load(row, request.now());
+    LoadedCase loaded = request.load(row);
     return visibleIn(row, loaded.caseFile(), loaded.assessment());
   }
 

@@ -47,7 +47,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
 
   private static void logAccess(RequestContext request, CaseRow row, boolean shown) {
     if (shown) {
-      request.accessLog().logAccess(request.caller(), ReadKind.ACTIONS, row.id());
+      request.logAccess(ReadKind.ACTIONS, row.id());
     } else if (request.open(row).isEmpty()) {
       request.accessLog().logRefused(request.caller(), ReadKind.ACTIONS, row.id());
     }
@@ -112,7 +112,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
     new CaseCommandHandler(context)
         .append(
             visible.row(),
-            context.data().cases().load(visible.row(), context.request().now()).journal(),
+            context.data().cases().load(visible.row(), context.now()).journal(),
             List.of(
                 new ActionReported(
                     command.action(),

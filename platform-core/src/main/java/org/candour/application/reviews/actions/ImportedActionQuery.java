@@ -50,10 +50,7 @@ record ImportedActionQuery(RequestContext request) {
   }
 
   void logAccess() {
-    request
-        .accessLog()
-        .logPaper(
-            request.caller(), "Imported history", false, Ids.ofPartnership(request.partnership()));
+    request.logPaper("Imported history", Ids.ofPartnership(request.partnership()));
   }
 
   private Stream<ImportedAction> actionsOf(List<PastReview> reviews) {

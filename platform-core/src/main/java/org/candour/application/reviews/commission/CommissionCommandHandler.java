@@ -228,8 +228,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
    * would be stored without effect, so it is refused instead: it must not invite anyone.
    */
   private long append(List<JournalEvent> events) {
-    List<JournalEntry> all =
-        new CaseCommandHandler(context).append(opened.row(), opened.journal(), events).entries();
+    List<JournalEntry> all = new CaseCommandHandler(context).append(opened, events).entries();
     List<JournalEntry> added = all.subList(all.size() - events.size(), all.size());
     List<Reason> breaches =
         added.stream()
@@ -237,9 +236,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
             .filter(flag -> flag.kind() == EntryFlag.Kind.BREACH)
             .map(this::reason)
             .toList();
-    if (!breaches.isEmpty()) {
-      throw RollbackException.refused(breaches);
-    }
+    RollbackException.refuseIfAny(breaches);
     return added.get(0).sequence();
   }
 

@@ -12,7 +12,6 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.ReadKind;
 import org.candour.domain.journal.CommissionEvent;
 
 /** Commands and queries on the reviewers and costs of a case's reviews. */
@@ -22,7 +21,6 @@ public record CommissionService(CommandRunner runner, QueryRunner queries) {
   public Optional<CommissionView> view(TenantUser user, String reference) {
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         reference,
         (request, opened) ->
             Optional.of(new CommissionViewBuilder(request, opened).build(Optional.empty())));

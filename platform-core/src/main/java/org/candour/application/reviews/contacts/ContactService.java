@@ -29,7 +29,7 @@ import org.candour.engine.validation.Authority;
 public record ContactService(QueryRunner queries) {
 
   public Optional<ContactsView> view(TenantUser user, String reference) {
-    return queries.ofCase(user, ReadKind.CASE, reference, ContactService::view);
+    return queries.ofCase(user, reference, ContactService::view);
   }
 
   /** Generates a letter to a person, and logs the download. */
@@ -41,8 +41,7 @@ public record ContactService(QueryRunner queries) {
         reference,
         (request, opened) ->
             view(request, opened).flatMap(view -> buildLetter(request, view, member, letter)),
-        (request, row, shown) ->
-            request.accessLog().logPaper(request.caller(), letter.title(), false, row.id()));
+        (request, row, shown) -> request.logPaper(letter.title(), row.id()));
   }
 
   private static Optional<ContactsView> view(
@@ -52,7 +51,7 @@ public record ContactService(QueryRunner queries) {
             .handlesContacts()) {
       return Optional.empty();
     }
-    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    CaseView view = new CaseViewBuilder(request).ofCase(opened);
     return Optional.of(
         ContactsView.of(
             view,

@@ -18,7 +18,6 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.application.work.worklist.TaskQuery;
@@ -57,7 +56,6 @@ public record DocumentService(
   public Optional<DocumentsView> view(TenantUser user, String reference) {
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         reference,
         (request, opened) -> Optional.of(new DocumentsViewBuilder(request, opened).build()));
   }
@@ -146,7 +144,6 @@ public record DocumentService(
       TenantUser user, Optional<Integer> version, String type, String id) {
     return queries.find(
         user,
-        ReadKind.CASE,
         request ->
             framework(request, version).stream()
                 .flatMap(framework -> DocumentTemplate.of(framework).stream())

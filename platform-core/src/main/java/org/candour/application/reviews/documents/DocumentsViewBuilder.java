@@ -40,7 +40,7 @@ final class DocumentsViewBuilder {
   DocumentsViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
     this.request = request;
     this.opened = opened;
-    this.view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    this.view = new CaseViewBuilder(request).ofCase(opened);
     Set<Long> visible =
         view.history().stream()
             .map(JournalEntry::sequence)

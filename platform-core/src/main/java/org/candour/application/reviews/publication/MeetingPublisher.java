@@ -10,6 +10,7 @@ import org.candour.application.cases.files.StoredFileService;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.DisclosureCheck;
 import org.candour.application.common.identifiers.CaseIdentifiers;
@@ -255,6 +256,6 @@ public record MeetingPublisher(
   }
 
   private static void refuse(Reason reason) {
-    throw ReleaseEventMapper.refusal(List.of(reason));
+    throw RollbackException.refused(reason);
   }
 }

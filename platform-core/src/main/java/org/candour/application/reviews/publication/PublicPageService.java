@@ -23,7 +23,6 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.admin.SandboxId;
 import org.candour.application.common.store.publication.ReleaseRepository;
@@ -165,7 +164,6 @@ public class PublicPageService {
   public Optional<Settings> settings(TenantUser user) {
     return queries.find(
         user,
-        ReadKind.CASE,
         request ->
             request.caller().canManageSettings()
                 ? Optional.of(settings(request))
@@ -193,7 +191,7 @@ public class PublicPageService {
 
   private static Optional<String> reference(RequestContext request, ReleaseRow release) {
     return release.kind() != ReleaseKind.MEETING && request.hasAccess(release.subject())
-        ? request.data().cases().load(release.subject(), request.now()).assessment().reference()
+        ? request.load(release.subject()).assessment().reference()
         : Optional.empty();
   }
 

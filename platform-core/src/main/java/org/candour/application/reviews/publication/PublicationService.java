@@ -23,7 +23,6 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.publication.ReleaseRepository;
 import org.candour.application.common.store.publication.ReleaseRow;
@@ -66,7 +65,6 @@ public class PublicationService {
     Map<String, InspectedText> texts = readDrafts(user, unsearched);
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         reference,
         (request, opened) ->
             new PublicationViewBuilder(request, opened)
@@ -82,10 +80,7 @@ public class PublicationService {
   /** Returns a case's releases without reading any file. */
   public Optional<PublicationView> viewWithoutSearch(TenantUser user, String reference) {
     return queries.ofCase(
-        user,
-        ReadKind.CASE,
-        reference,
-        (request, opened) -> new PublicationViewBuilder(request, opened).build());
+        user, reference, (request, opened) -> new PublicationViewBuilder(request, opened).build());
   }
 
   private Map<String, InspectedText> readDrafts(TenantUser user, Optional<PublicationView> view) {
@@ -179,10 +174,7 @@ public class PublicationService {
     }
     List<JournalEntry> journal =
         cases
-            .append(
-                opened.row(),
-                opened.journal(),
-                new ReleaseEventMapper(now, release, context).eventsFor(command))
+            .append(opened, new ReleaseEventMapper(now, release, context).eventsFor(command))
             .entries();
     ReleaseRepository releases = context.repository(ReleaseRepository.class);
     if (command instanceof PublicationCommand.PublishRelease) {
@@ -211,10 +203,9 @@ public class PublicationService {
         .release(now.key().review(), now.key().step())
         .filter(earlier -> earlier.status().equals(now))
         .isEmpty()) {
-      throw ReleaseEventMapper.refusal(
-          List.of(
-              Reason.integrity("draft", "The case changed while it was being checked.")
-                  .withRemedy("Try again.")));
+      throw RollbackException.refused(
+          Reason.integrity("draft", "The case changed while it was being checked.")
+              .withRemedy("Try again."));
     }
   }
 

@@ -64,7 +64,7 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
   }
 
   private JournalEvent prepare(PublicationCommand.PrepareRelease command) {
-    refuse(
+    RollbackException.refuseIfAny(
         release.offered().stream()
             .map(ReleaseView.OfferedFile::file)
             .filter(file -> command.files().contains(file.sequence()))
@@ -100,7 +100,7 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
       reasons.add(Reason.input("checker", "Select a second person to confirm the publication."));
     }
     search.unlessLookedAt(command.lookedAtUnchecked()).ifPresent(reasons::add);
-    refuse(reasons);
+    RollbackException.refuseIfAny(reasons);
     return new PublicationEvent.ReleaseSubmitted(
         command.review(),
         command.step(),
@@ -114,11 +114,10 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
   private List<JournalEvent> publish(PublicationCommand.PublishRelease command) {
     requireSearched();
     if (command.hosted() && !view.publicPage() && !release.rules().toEveryAgency()) {
-      refuse(
-          List.of(
-              Reason.input("hosted", "Your partnership’s public page is turned off.")
-                  .withRemedy(
-                      "Ask the business unit to turn it on, or publish on another website and enter the address.")));
+      throw RollbackException.refused(
+          Reason.input("hosted", "Your partnership’s public page is turned off.")
+              .withRemedy(
+                  "Ask the business unit to turn it on, or publish on another website and enter the address."));
     }
     JournalEvent published =
         new PublicationEvent.ReleasePublished(
@@ -162,27 +161,26 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
 
   private ReleaseSearch search() {
     if (release.status().draft().isEmpty()) {
-      refuse(List.of(Reason.integrity("draft", "No publication is being prepared.")));
+      throw RollbackException.refused(
+          Reason.integrity("draft", "No publication is being prepared."));
     }
-    refuse(release.problems());
+    RollbackException.refuseIfAny(release.problems());
     return release
         .search()
         .orElseThrow(
             () ->
-                refusal(
-                    List.of(
-                        Reason.authority(
-                            "Only those who prepare or confirm this publication can do this."))));
+                RollbackException.refused(
+                    Reason.authority(
+                        "Only those who prepare or confirm this publication can do this.")));
   }
 
   private void requireSearched() {
     search();
     if (release.hasNewMatches()) {
-      refuse(
-          List.of(
-              Reason.integrity(
-                      "draft", "The search now finds more details than it did when this was sent.")
-                  .withRemedy("The publication must be checked and sent for confirmation again.")));
+      throw RollbackException.refused(
+          Reason.integrity(
+                  "draft", "The search now finds more details than it did when this was sent.")
+              .withRemedy("The publication must be checked and sent for confirmation again."));
     }
   }
 
@@ -195,15 +193,5 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
           }
         });
     return answers;
-  }
-
-  private static void refuse(List<Reason> reasons) {
-    if (!reasons.isEmpty()) {
-      throw refusal(reasons);
-    }
-  }
-
-  static RollbackException refusal(List<Reason> reasons) {
-    return RollbackException.refused(reasons);
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.disclosure.DisclosureCheck;
 import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.identifiers.CaseIdentifiers;
@@ -101,11 +102,10 @@ public record ReleaseSearch(
    */
   void requireCoveredBy(int confirmed) {
     if (closed || matches() > confirmed) {
-      throw ReleaseEventMapper.refusal(
-          List.of(
-              Reason.integrity("draft", "This needs a further check before it can be published.")
-                  .withRemedy(
-                      "Ask a member of the business unit who has no conflict of interest to check it and send it for confirmation again.")));
+      throw RollbackException.refused(
+          Reason.integrity("draft", "This needs a further check before it can be published.")
+              .withRemedy(
+                  "Ask a member of the business unit who has no conflict of interest to check it and send it for confirmation again."));
     }
   }
 

@@ -71,8 +71,7 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
                     .map(
                         report ->
                             Map.entry(report.template().name(), result.apply(request, report))),
-            (request, row, shown) ->
-                request.accessLog().logPaper(request.caller(), shown.getKey(), false, row.id()))
+            (request, row, shown) -> request.logPaper(shown.getKey(), row.id()))
         .map(Map.Entry::getValue);
   }
 
@@ -114,9 +113,7 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
                         section.id(), section.template().name(), section.printGaps(), strictness)
                         .stream())
             .toList();
-    if (!reasons.isEmpty()) {
-      throw RollbackException.refused(reasons);
-    }
+    RollbackException.refuseIfAny(reasons);
   }
 
   private static ReportView require(

@@ -28,7 +28,7 @@ public record ReportTask(
           case SIGN_OFF_REPORT -> Kind.SIGN_OFF;
           case CHANGE_REPORT -> Kind.MAKE_CHANGES;
           case WRITE_SECTION -> Kind.WRITE_SECTION;
-          default -> ofRelease(task, request.data().cases().load(item.caseId(), request.now()));
+          default -> ofRelease(task, request.load(item.caseId()));
         };
     return new ReportTask(
         item.reference(),

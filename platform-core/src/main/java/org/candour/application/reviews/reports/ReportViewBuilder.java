@@ -39,7 +39,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
 
   /** Empty if the review has no report, or the caller may not read it. */
   Optional<ReportView> of(String reviewId) {
-    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    CaseView view = new CaseViewBuilder(request).ofCase(opened);
     return view.assessment()
         .review(reviewId)
         .filter(review -> ReportView.isAvailable(view, review))

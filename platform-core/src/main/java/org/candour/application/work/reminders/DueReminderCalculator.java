@@ -101,9 +101,7 @@ record DueReminderCalculator(MailEnqueuer context) {
     return possible.size() == 1
         ? possible.get(0)
         : context
-            .data()
-            .cases()
-            .load(item.caseId(), context.now())
+            .load(item.caseId())
             .assessment()
             .review(item.row().review().orElse(ReviewType.OF_CASE))
             .flatMap(review -> review.type().mails(step).reminders())

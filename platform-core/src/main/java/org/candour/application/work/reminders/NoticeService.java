@@ -18,7 +18,6 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.NoticeQueries;
@@ -53,7 +52,6 @@ public record NoticeService(QueryRunner queries) {
   public Optional<List<NoticeView>> of(TenantUser user, String reference) {
     return queries.ofCase(
         user,
-        ReadKind.CASE,
         reference,
         (request, opened) -> Optional.of(new NoticeQueries(request, opened).all()));
   }
@@ -118,7 +116,7 @@ public record NoticeService(QueryRunner queries) {
   }
 
   private static boolean noRecipientsRemain(MailEnqueuer context, OutboxRow outboxRow) {
-    LoadedCase loaded = context.data().cases().load(outboxRow.subject(), context.now());
+    LoadedCase loaded = context.load(outboxRow.subject());
     ReviewStepKey key = NoticeQueries.step(outboxRow);
     Optional<ReviewStatus> review = loaded.assessment().review(key.review());
     Optional<Step> step = review.flatMap(status -> status.step(key.step())).map(StepStatus::step);
@@ -141,13 +139,7 @@ public record NoticeService(QueryRunner queries) {
         .inTransactionWithRetry(
             tx -> {
               MailEnqueuer context = mailEnqueuer(partnership, tx);
-              return context
-                  .data()
-                  .cases()
-                  .load(outboxRow.subject(), context.now())
-                  .journal()
-                  .entries()
-                  .stream()
+              return context.load(outboxRow.subject()).journal().entries().stream()
                   .filter(entry -> Long.toString(entry.sequence()).equals(outboxRow.occurrence()))
                   .filter(entry -> entry.event() instanceof NoticeSent)
                   .map(
@@ -165,7 +157,7 @@ public record NoticeService(QueryRunner queries) {
     ReviewStepKey step = NoticeQueries.step(outboxRow);
     RequestContext request =
         new RequestContext(caller, context.data(), context.tx(), context.now());
-    Optional<CaseRow> row = context.tx().cases().byId(context.partnership(), outboxRow.subject());
+    Optional<CaseRow> row = context.caseById(outboxRow.subject());
     rows.stream()
         .filter(email -> email.state() == State.SENT)
         .flatMap(email -> email.endedAt().stream())
@@ -175,7 +167,7 @@ public record NoticeService(QueryRunner queries) {
                 new CaseCommandHandler(new CommandContext(request, reportedAt(last)))
                     .appendIfAccepted(
                         row.orElseThrow(),
-                        context.data().cases().load(outboxRow.subject(), context.now()).journal(),
+                        context.load(outboxRow.subject()).journal(),
                         List.of(
                             StepDone.byMail(
                                 step.review(),

@@ -44,7 +44,7 @@ record OverdueActionNotifier(MailEnqueuer context, MailBatch batch) {
   }
 
   private void notifyRecipients(ActionRow item, Reminder reminder) {
-    LoadedCase loaded = context.data().cases().load(item.caseId(), context.now());
+    LoadedCase loaded = context.load(item.caseId());
     loaded
         .assessment()
         .plan()

@@ -24,7 +24,7 @@ record OverdueWorkNotifier(MailEnqueuer context, MailBatch batch) {
     if (reminder.overdue()
         && !reminder.tells().isEmpty()
         && !item.row().responsibleParty().equals(JournalWriter.UNIT)) {
-      LoadedCase loaded = context.data().cases().load(item.caseId(), context.now());
+      LoadedCase loaded = context.load(item.caseId());
       loaded
           .assessment()
           .review(item.row().review().orElse(ReviewType.OF_CASE))

@@ -68,7 +68,7 @@ public record SearchCandidates(RequestContext request) {
     return request
         .caseById(row.id())
         .flatMap(request::open)
-        .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+        .map(opened -> new CaseViewBuilder(request).ofCase(opened))
         .filter(view -> view.toDeclare().isEmpty());
   }
 

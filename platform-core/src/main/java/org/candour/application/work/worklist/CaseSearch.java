@@ -257,10 +257,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
           }
           List<PublicReferralRow> found = exact.isEmpty() ? similar : exact;
           if (!found.isEmpty()) {
-            request
-                .accessLog()
-                .logAccess(
-                    request.caller(), ReadKind.SEARCH, Ids.ofPartnership(request.partnership()));
+            request.logAccess(ReadKind.SEARCH, Ids.ofPartnership(request.partnership()));
           }
           return found.stream()
               .map(
@@ -418,7 +415,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
       RequestContext request, CaseRow row, Function<CaseView, Optional<ListRows.Found>> finder) {
     Optional<ListRows.Found> found = new SearchCandidates(request).view(row).flatMap(finder);
     if (found.isPresent()) {
-      request.accessLog().logAccess(request.caller(), ReadKind.SEARCH, row.id());
+      request.logAccess(ReadKind.SEARCH, row.id());
     }
     return found.map(where -> new Match(row, where));
   }

@@ -173,12 +173,6 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
         .orElseGet(WorkListQueries::noCases);
   }
 
-  /** Returns a page of cases together with a cursor for reading later changes. */
-  public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
-      TenantUser user, String text, int page) {
-    return casesWithCursor(user, text, CaseListFilter.NONE, page);
-  }
-
   /** Returns a page of the cases that match a filter, together with the cursor. */
   public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
       TenantUser user, String text, CaseListFilter filter, int page) {

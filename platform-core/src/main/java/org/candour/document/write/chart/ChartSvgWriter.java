@@ -1,8 +1,9 @@
 package org.candour.document.write.chart;
 
+import static org.candour.document.write.drawing.SvgWriter.escape;
+
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.candour.document.ControlCharacters;
 
 /** Writes a laid-out chart as SVG that stretches to its container and is styled by classes. */
 final class ChartSvgWriter {
@@ -53,13 +54,5 @@ final class ChartSvgWriter {
         text.bold() ? " t-b" : "",
         text.centred() ? " text-anchor=\"middle\"" : "",
         escape(text.text()));
-  }
-
-  private static String escape(String text) {
-    return ControlCharacters.toWhitespace(text)
-        .replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
   }
 }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.candour.document.ControlCharacters;
 
 /** Writes a drawing as SVG. It uses attributes only, which the Content Security Policy allows. */
-final class SvgWriter {
+public final class SvgWriter {
   private SvgWriter() {}
 
   static String write(Drawing drawing) {
@@ -55,7 +55,7 @@ final class SvgWriter {
         .collect(Collectors.joining(" "));
   }
 
-  private static String escape(String text) {
+  public static String escape(String text) {
     return ControlCharacters.toWhitespace(text)
         .replace("&", "&amp;")
         .replace("<", "&lt;")

@@ -29,8 +29,8 @@ public final class PdfPrinter {
     }
   }
 
-  private final Typeface face = new Typeface();
-  private final OtherScripts scripts = new OtherScripts(face);
+  private static final Typeface FACE = new Typeface();
+  private final OtherScripts scripts = new OtherScripts(FACE);
 
   /** Thrown when a part needs more pages than are reserved for it. */
   public static final class PageOverflowException extends IOException {
@@ -68,7 +68,7 @@ public final class PdfPrinter {
       OutputStream out,
       Consumer<Progress> progress)
       throws IOException {
-    try (Typeface.Fonts fonts = face.load();
+    try (Typeface.Fonts fonts = FACE.load();
         Attachments attachments = new Attachments(converter, scripts)) {
       BookletHtmlBuilder markup =
           new BookletHtmlBuilder(booklet.title(), booklet.marking(), scripts);
@@ -78,7 +78,7 @@ public final class PdfPrinter {
 
   /** Prints a single generated paper as tagged text, without a cover. */
   public void print(GeneratedPaper paper, OutputStream out) throws IOException {
-    try (Typeface.Fonts fonts = face.load()) {
+    try (Typeface.Fonts fonts = FACE.load()) {
       new PrintJob(new BookletHtmlBuilder(paper.title(), paper.marking(), scripts), fonts, out)
           .print(paper);
     }
@@ -86,13 +86,13 @@ public final class PdfPrinter {
 
   /** Returns the characters of a text that this server's fonts cannot print. */
   public IntStream unprintable(String text) {
-    return text.codePoints().allMatch(face::canRender)
+    return text.codePoints().allMatch(FACE::canRender)
         ? IntStream.empty()
         : scripts.lost(BookletHtmlBuilder.escape(text));
   }
 
   ReportPages paginate(GeneratedPaper paper) throws IOException {
-    try (Typeface.Fonts fonts = face.load()) {
+    try (Typeface.Fonts fonts = FACE.load()) {
       return ReportPages.of(
           paper, new BookletHtmlBuilder(paper.title(), paper.marking(), scripts), fonts);
     }

@@ -2,7 +2,6 @@ package org.candour.application.cases.notes.shared;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -32,9 +31,7 @@ public record SharedNoteService(CommandRunner runner, QueryRunner queries) {
         options,
         (context, opened) ->
             new CaseViewBuilder(context.request())
-                .ofCase(
-                    new CaseCommandHandler(context).appendAndReload(opened, List.of(note)),
-                    Optional.empty()),
+                .ofCase(new CaseCommandHandler(context).appendAndReload(opened, List.of(note))),
         () -> new CaseService(runner, queries).view(user, reference));
   }
 }
