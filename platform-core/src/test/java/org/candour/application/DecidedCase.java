@@ -1,22 +1,18 @@
 package org.candour.application;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
-import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
@@ -54,38 +50,15 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
     PanelFixture before = PanelFixture.appointed(db);
     String reference = referred(before);
     AtInstant starts = new AtInstant(PanelFixture.TEN);
-    String meeting =
-        done(before
-                .casework()
-                .meetings()
-                .call(
-                    before.user("manager"),
-                    "panel",
-                    starts,
-                    MeetingMode.IN_ROOM,
-                    CommandOptions.now()))
-            .status()
-            .meeting();
+    String meeting = done(before.book(starts)).status().meeting();
     String item =
-        before
-            .execute(
-                meeting,
-                CommandOptions.now(),
-                new AgendaCommand.ListItem(reference, "review-1", "what-next"))
-            .status()
-            .items()
-            .get(0)
-            .item();
+        before.execute(meeting, Commands.listItem(reference)).status().items().get(0).item();
     PanelFixture begins = before.minutes(0);
     for (String member : List.of("director", "inspector", "nurse")) {
-      begins.execute(
-          meeting,
-          CommandOptions.now(),
-          arrives(member, AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
+      begins.arrive(meeting, member);
     }
-    begins.execute(
-        meeting, CommandOptions.now(), new AttendanceCommand.TakeChair(new PersonId("director")));
-    Casework decides = new Casework(db.store(), db.cache(policy), before.minutes(30)::now);
+    begins.execute(meeting, new AttendanceCommand.TakeChair(new PersonId("director")));
+    Casework decides = db.casework(policy, before.minutes(30)::now);
     done(
         decides
             .meetings()
@@ -107,34 +80,15 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
   }
 
   public static String referred(PanelFixture at) {
-    ReferralCommand.Refer referral = PanelFixture.referral("police");
-    String reference =
-        done(at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
-            .reference();
-    at.onCase("manager", reference, done("request", Optional.empty(), Optional.empty()));
-    at.onCase("manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
-    at.onCase(
-        "officer",
-        reference,
-        new ProgressCommand.DoStep(
-            "review-1",
-            "returns",
-            Optional.of("police"),
-            Optional.of("return"),
-            Map.of("note", new Value.Text("Seen twice."))));
+    String reference = at.refer("officer", PanelFixture.referral("police"));
+    at.onCase("manager", reference, Commands.doStep("request"));
+    at.onCase("manager", reference, Commands.nameAgencies("police"));
+    at.onCase("officer", reference, Commands.sendReturn("police", "Seen twice."));
     return reference;
-  }
-
-  private static CaseCommand done(String step, Optional<String> agency, Optional<String> answer) {
-    return new ProgressCommand.DoStep("review-1", step, agency, answer, Map.of());
   }
 
   private static Vote aye(String person, String seat) {
     return new Vote(new PersonId(person), seat, Ballot.AYE);
-  }
-
-  private static <T> T done(Outcome<T> outcome) {
-    return PanelFixture.done(outcome);
   }
 
   /** Reports the corrected attendance at eleven. */
@@ -166,7 +120,7 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
   }
 
   public CaseView now() {
-    return at.casework().cases().view(at.user("manager"), reference).orElseThrow();
+    return at.view("manager", reference);
   }
 
   public List<AttendanceCorrected> corrections() {

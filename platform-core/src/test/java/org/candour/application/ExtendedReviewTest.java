@@ -1,6 +1,7 @@
 package org.candour.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.time.Duration;
 import java.time.LocalDate;
@@ -12,7 +13,6 @@ import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateListService;
 import org.candour.domain.journal.EntryBasis;
@@ -29,11 +29,11 @@ class ExtendedReviewTest {
   void is_listed_with_its_first_date_and_the_reason(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
     LateListService late = asked.casework().late();
-    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
+    TenantUser ann = db.user("ann");
     assertThat(late.list(ann).orElseThrow().items()).isEmpty();
 
     LocalDate until = LocalDate.of(2026, 2, 10);
-    RequestedReturnsFixture.done(
+    done(
         asked.does(
             "ann",
             new ProgressCommand.Extend("review-1", "returns", "NS-H-03", until, "A funeral."),
@@ -57,20 +57,11 @@ class ExtendedReviewTest {
         new RequestedReturnsFixture(
             db,
             new Casework(
-                db.store(),
-                new ReferenceDataCache(new StubPolicyTextService()),
-                () -> TestStore.NOW.plus(Duration.ofDays(1))),
+                db.store(), TestStore.newCache(), () -> TestStore.NOW.plus(Duration.ofDays(1))),
             asked.reference());
     assertThat(setDate(nextDay, first.plusDays(2))).contains(StepDeadline.missedText(first));
 
-    LateItem item =
-        nextDay
-            .casework()
-            .late()
-            .list(RequestedReturnsFixture.user(db, "ann"))
-            .orElseThrow()
-            .items()
-            .get(0);
+    LateItem item = nextDay.casework().late().list(db.user("ann")).orElseThrow().items().get(0);
     assertThat(item.statusText()).endsWith("after a missed deadline");
     assertThat(item.dates().orElseThrow().binding()).isEqualTo(first);
     assertThat(item.dates().orElseThrow().first()).isEqualTo(first);
@@ -78,7 +69,7 @@ class ExtendedReviewTest {
 
   /** Returns what the case then says of its deadlines. */
   private static String setDate(RequestedReturnsFixture asked, LocalDate day) {
-    return RequestedReturnsFixture.done(
+    return done(
             asked.does(
                 "ann",
                 new AgencyCommand.AskAgencies(

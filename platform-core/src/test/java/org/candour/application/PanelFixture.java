@@ -5,29 +5,33 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.meetings.MeetingView;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Referrer;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
 import org.candour.persistence.TestStore;
 
 /** The services of the fictional partnership at one moment, with its panel appointed. */
-public record PanelFixture(TestStore db, Instant now) {
+public record PanelFixture(TestStore db, Instant now) implements CaseworkFixture {
   /** When the panel meets. */
   public static final Instant TEN = Instant.parse("2026-01-19T10:00:00Z");
 
@@ -42,21 +46,24 @@ public record PanelFixture(TestStore db, Instant now) {
     return before;
   }
 
+  /** Appoints a business manager. */
+  public static TenantUser manager(TestStore db, String person) {
+    new PanelFixture(db, TestStore.NOW).appoint(person, "council", "post", Optional.of("manager"));
+    return db.user(person);
+  }
+
   public PanelFixture minutes(int past) {
     return new PanelFixture(db, TEN.plusSeconds(60L * past));
   }
 
+  @Override
   public Casework casework() {
-    return new Casework(db.store(), db.cache(), () -> now);
+    return db.casework(() -> now);
   }
 
   /** Returns the services of a node that has read nothing yet. */
   public Casework newNode() {
-    return new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> now);
-  }
-
-  public TenantUser user(String person) {
-    return new TenantUser(db.here(), new PersonId(person));
+    return new Casework(db.store(), TestStore.newCache(), () -> now);
   }
 
   public void appoint(String person, String agency, String kind, Optional<String> holding) {
@@ -81,8 +88,19 @@ public record PanelFixture(TestStore db, Instant now) {
     appoint(post, agency, "post", Optional.of(post));
   }
 
-  public void onCase(String person, String reference, CaseCommand command) {
-    done(casework().cases().execute(user(person), reference, command, CommandOptions.now()));
+  /** Books a meeting of the panel, with these cases on its agenda. */
+  public Outcome<MeetingView> book(EventTime starts, String... references) {
+    var booking = new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM);
+    var items = Stream.of(references).map(Commands::listItem).toList();
+    return casework().meetings().call(user("manager"), booking, items, CommandOptions.now());
+  }
+
+  public void arrive(String meeting, String member) {
+    execute(meeting, DecidedCase.arrives(member, AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
+  }
+
+  public MeetingView execute(String meeting, MeetingCommand command) {
+    return execute(meeting, CommandOptions.now(), command);
   }
 
   public MeetingView execute(String meeting, CommandOptions options, MeetingCommand command) {
@@ -91,11 +109,7 @@ public record PanelFixture(TestStore db, Instant now) {
 
   /** Returns an agency's referral of a child who has had a fall. */
   public static ReferralCommand.Refer referral(String agency) {
-    return new ReferralCommand.Refer(
-        "rapid",
-        agency,
-        Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-        Map.of("summary", new Value.Text("A fall.")));
+    return Commands.refer(agency, "A fall.");
   }
 
   /** Returns the result of a command, failing if it was refused. */
@@ -104,6 +118,18 @@ public record PanelFixture(TestStore db, Instant now) {
       return done.result();
     }
     throw new AssertionError(outcome);
+  }
+
+  /** Returns the messages of an outcome that must be a refusal. */
+  public static List<String> refusals(Outcome<?> outcome) {
+    if (outcome instanceof Outcome.Refused<?> refused) {
+      return refused.reasons().stream().map(Reason::message).toList();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  public static String refused(Outcome<?> outcome) {
+    return String.join(" ", refusals(outcome));
   }
 
   /** Adds a care home's referral to the first review of a case. */

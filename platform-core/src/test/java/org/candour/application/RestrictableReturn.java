@@ -1,5 +1,7 @@
 package org.candour.application;
 
+import static org.candour.application.PanelFixture.done;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -12,7 +14,6 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
@@ -32,7 +33,7 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
   public static final String EVENT = "Covert visit to the flat.";
 
   public Casework casework() {
-    return new Casework(at.db().store(), at.db().cache(framework), at::now);
+    return at.db().casework(framework, at::now);
   }
 
   public RestrictableReturn send() {
@@ -46,8 +47,8 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
                     new Value.Text(EVENT),
                     Chronology.KEY_EVENT,
                     new Value.YesNo(true))));
-    at.onCase("manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("council")));
-    PanelFixture.done(
+    at.onCase("manager", reference, Commands.nameAgencies("council"));
+    done(
         casework()
             .cases()
             .execute(
@@ -72,7 +73,7 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
   /** Attaches a file to the return, and returns the entry that holds it. */
   public long attach(AttachmentService attachments, String name, byte[] content)
       throws IOException {
-    PanelFixture.done(
+    done(
         attachments.attach(
             at.user("manager"),
             new AttachmentTarget.InCase(
@@ -90,7 +91,7 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
   }
 
   public void restrict(Set<String> questions, Set<Long> files) {
-    PanelFixture.done(
+    done(
         casework()
             .returnChanges()
             .execute(
@@ -104,11 +105,11 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
   /** Lets a person read the case who takes no decision in it. */
   public void grantAccess(String person) {
     at.appoint(person, "schools", "agency", Optional.empty());
-    PanelFixture.done(
+    done(
         casework()
             .access()
             .requestAccess(at.user(person), reference, "An audit.", CommandOptions.now()));
-    PanelFixture.done(
+    done(
         casework()
             .access()
             .execute(

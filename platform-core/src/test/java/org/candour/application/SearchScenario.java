@@ -1,7 +1,8 @@
 package org.candour.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.application.RequestedReturnsFixture.done;
+import static org.candour.application.PanelFixture.done;
+import static org.candour.persistence.TestStore.FILES;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -11,12 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.ReferralCommand;
@@ -26,7 +24,6 @@ import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.domain.criteria.Value;
 import org.candour.persistence.TestStore;
-import org.candour.proof.ByteString;
 
 /** A panel meeting that decided one case, with ways to put text and files around it. */
 public record SearchScenario(PanelFixture panel, String reference, String meeting) {
@@ -46,8 +43,7 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
   }
 
   public AttachmentService attachments() {
-    FileStorageConfig storage = FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
-    return new AttachmentService(panel.db().store(), panel.db().cache(), panel::now, storage);
+    return new AttachmentService(panel.db().store(), panel.db().cache(), panel::now, FILES);
   }
 
   public String refer(String name, String summary) {
@@ -68,10 +64,7 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
   }
 
   public void addToAgenda(String caseReference) {
-    panel.execute(
-        meeting,
-        CommandOptions.now(),
-        new AgendaCommand.ListItem(caseReference, "review-1", "what-next"));
+    panel.execute(meeting, Commands.listItem(caseReference));
   }
 
   /** Writes the notes of a case's item, or of {@link #OTHER_BUSINESS}. */

@@ -58,7 +58,7 @@ public record Siblings(PanelFixture at, Framework framework, String reference) {
   }
 
   public Casework casework() {
-    return new Casework(at.db().store(), at.db().cache(framework), at::now);
+    return at.db().casework(framework, at::now);
   }
 
   public TenantUser manager() {

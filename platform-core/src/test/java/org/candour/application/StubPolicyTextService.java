@@ -2,6 +2,7 @@ package org.candour.application;
 
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.function.Function;
 import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.domain.framework.Framework;
@@ -10,9 +11,19 @@ import org.candour.engine.Northshire;
 import org.candour.proof.ByteString;
 
 /** A stub that returns the fictional partnership's framework for any policy text. */
-public record StubPolicyTextService(Framework invented) implements PolicyTextService {
+public record StubPolicyTextService(Function<ByteString, Framework> reader)
+    implements PolicyTextService {
   public StubPolicyTextService() {
     this(Northshire.FIRST);
+  }
+
+  public StubPolicyTextService(Framework only) {
+    this(text -> only);
+  }
+
+  /** Reads one text as a later version, and any other as the first. */
+  public StubPolicyTextService(Framework first, ByteString laterText, Framework later) {
+    this(text -> text.equals(laterText) ? later : first);
   }
 
   @Override
@@ -22,11 +33,12 @@ public record StubPolicyTextService(Framework invented) implements PolicyTextSer
 
   @Override
   public Framework framework(ByteString text) {
-    return invented;
+    return reader.apply(text);
   }
 
   @Override
   public WorkingCalendar calendar(String region, StoredCalendar stored) {
-    return new WorkingCalendar(region, stored.version(), Map.of(), LocalDate.of(2028, 12, 31));
+    return new WorkingCalendar(
+        region, stored.version(), stored.closures(), LocalDate.of(2028, 12, 31));
   }
 }

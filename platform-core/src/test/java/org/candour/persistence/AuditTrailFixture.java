@@ -222,9 +222,8 @@ public final class AuditTrailFixture {
     return db.store()
         .withSql(
             sql ->
-                sql.query(
+                sql.strings(
                     "select id from review_case where partnership = ? order by id",
-                    row -> row.getString(1),
                     List.of(partnership.value())));
   }
 
@@ -281,10 +280,9 @@ public final class AuditTrailFixture {
   private static Map<String, String> triggers(Connection owner, String statements) {
     Sql sql = new Sql(owner);
     List<String> names =
-        sql.query(
+        sql.strings(
             "select trigger_name from information_schema.triggers where trigger_schema ="
                 + " database() and instr(?, event_object_table) > 0",
-            row -> row.getString(1),
             List.of(statements));
     Map<String, String> triggers = new HashMap<>();
     for (String name : names) {

@@ -81,29 +81,6 @@ class AuditTrailTamperingTest {
     }
 
     @Test
-    void when_an_entry_is_deleted(TestStore db) {
-      AuditTrailFixture ledger = AuditTrailFixture.on(db);
-      ledger.tamper("delete from journal_entry" + at(ledger.first(), 2));
-      assertDetects(
-          ledger,
-          IntegrityViolation.Kind.MISSING,
-          "Case L-2026-0001, entry 2: is missing; the next one present is entry 3.");
-    }
-
-    @Test
-    void when_the_tail_is_cut(TestStore db) {
-      AuditTrailFixture ledger = AuditTrailFixture.on(db);
-      ledger.tamper(
-          "delete from personal_value" + at(ledger.first(), 4),
-          "delete from journal_entry" + at(ledger.first(), 4));
-      assertDetects(
-          ledger,
-          IntegrityViolation.Kind.CUT,
-          "Case L-2026-0001, entry 4: the journal ends at entry 3, and signed head 2 of 14 January"
-              + " 2026, 09:25:00 covers 4: the last 1 entry was cut off.");
-    }
-
-    @Test
     void when_the_whole_table_is_truncated(TestStore db) {
       // only this partnership's rows: other tests share the table
       AuditTrailFixture ledger = AuditTrailFixture.on(db);

@@ -212,8 +212,7 @@ class DatabaseFailureTest {
   }
 
   private static long connection(CloseableStore store) {
-    return store.withSql(
-        sql -> sql.query("select connection_id()", row -> row.getLong(1), List.of()).get(0));
+    return store.withSql(sql -> sql.number("select connection_id()", List.of()));
   }
 
   /**

@@ -107,7 +107,7 @@ class EntityRepositoriesTest {
   void update_a_webhook_in_place(TestStore db) {
     db.addSamAndPat(db.here());
     WebhookRow rotated = TenancyTest.webhook().withRotatedSecret(TestStore.sha(), AFTER_2038);
-    db.run(tx -> tx.repository(WebhookRepository.class).put(db.here(), TenancyTest.webhook()));
+    db.repository(WebhookRepository.class).put(db.here(), TenancyTest.webhook());
     db.run(
         tx -> {
           WebhookRepository webhooks = tx.repository(WebhookRepository.class);

@@ -37,8 +37,7 @@ class ErasedCopiesTest {
   @Test
   void in_every_table_that_has_room_for_text(TestStore db) throws SQLException {
     try (Connection owner = db.server().asOwner()) {
-      TreeSet<String> tables =
-          new TreeSet<>(new Sql(owner).query(ROOM_FOR_TEXT, row -> row.getString(1), List.of()));
+      TreeSet<String> tables = new TreeSet<>(new Sql(owner).strings(ROOM_FOR_TEXT, List.of()));
       TreeSet<String> told = new TreeSet<>(ErasureTargets.REMOVE.keySet());
       told.addAll(ErasureTargets.NONE.keySet());
       told.addAll(ErasureTargets.DRAFTS.keySet());
@@ -85,11 +84,10 @@ class ErasedCopiesTest {
     try (Connection owner = db.server().asOwner()) {
       List<String> columns =
           new Sql(owner)
-              .query(
+              .strings(
                   "select concat(table_name, '.', column_name) from information_schema.columns"
                       + " where table_schema = database() and table_name <> 'flyway_schema_history'"
                       + " and data_type = 'varchar' and character_set_name <> 'ascii' and character_maximum_length > 80",
-                  row -> row.getString(1),
                   List.of());
       assertThat(columns)
           .as("Erase the new column, and say how in SHORT_TEXT")
@@ -103,13 +101,13 @@ class ErasedCopiesTest {
         (String) TenancyTest.fill(db).getOrDefault("CaseRepository.byId", List.of()).get(0);
     assertThat(ErasureTargets.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") > 0);
 
-    db.run(tx -> tx.repository(ErasureRepository.class).deleteDrafts(db.there(), caseId));
-    db.run(tx -> tx.repository(ErasureRepository.class).deleteWorkingData(db.there()));
+    db.repository(ErasureRepository.class).deleteDrafts(db.there(), caseId);
+    db.repository(ErasureRepository.class).deleteWorkingData(db.there());
     assertThat(ErasureTargets.DRAFTS.keySet())
         .as("another tenant's erasure")
         .allMatch(table -> rows(db, table, "true") > 0);
 
-    db.run(tx -> tx.repository(ErasureRepository.class).deleteDrafts(db.here(), caseId));
+    db.repository(ErasureRepository.class).deleteDrafts(db.here(), caseId);
     assertThat(ErasureTargets.DRAFTS.keySet())
         .allMatch(
             table ->
@@ -119,7 +117,7 @@ class ErasedCopiesTest {
                         table.equals("minutes_text") ? "part = 'i1'" : "subject = '" + caseId + "'")
                     == 0);
 
-    db.run(tx -> tx.repository(ErasureRepository.class).deleteWorkingData(db.here()));
+    db.repository(ErasureRepository.class).deleteWorkingData(db.here());
     assertThat(ErasureTargets.DRAFTS.keySet()).allMatch(table -> rows(db, table, "true") == 0);
     assertThat(ErasureTargets.REMOVE.keySet()).allMatch(table -> rows(db, table, "true") == 0);
     assertThat(rows(db, "draft_revision", "true")).isZero();

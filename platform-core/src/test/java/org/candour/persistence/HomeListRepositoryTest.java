@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The home page's lists that have rows")
 class HomeListRepositoryTest {
   private static Set<HomeList> of(TestStore db, PersonId person) {
-    return db.get(tx -> tx.repository(HomeListRepository.class).withRows(db.here(), person));
+    return db.repository(HomeListRepository.class).withRows(db.here(), person);
   }
 
   @Test
@@ -58,10 +58,7 @@ class HomeListRepositoryTest {
         });
     assertThat(of(db, TestStore.SAM)).containsExactly(HomeList.SUBMITTED_DRAFTS);
 
-    db.run(
-        tx ->
-            tx.repository(DraftRepository.class)
-                .update(db.here(), draft.withState(DraftRow.State.OPEN)));
+    db.repository(DraftRepository.class).update(db.here(), draft.withState(DraftRow.State.OPEN));
 
     assertThat(of(db, TestStore.SAM)).containsExactly(HomeList.RETURNED_DRAFTS);
   }

@@ -27,23 +27,13 @@ class JournalIdentityTest {
     db.run(
         tx -> {
           tx.journals().append(db.here(), TestStore.entry(subject, 1), List.of());
-          tx.journals().append(db.here(), TestStore.entry(subject, 2), List.of());
-        });
-    assertEquals(
-        List.of(TestStore.entry(subject, 1), TestStore.entry(subject, 2)),
-        db.get(tx -> tx.journals().of(db.here(), subject)));
-  }
-
-  @Test
-  void may_be_read_again_in_the_transaction_that_wrote_it(TestStore db) {
-    String subject = TestStore.id();
-    db.run(
-        tx -> {
-          tx.journals().append(db.here(), TestStore.entry(subject, 1), List.of());
           assertEquals(1, tx.journals().of(db.here(), subject).size());
           tx.journals().append(db.here(), TestStore.entry(subject, 2), List.of());
           assertEquals(2, tx.journals().of(db.here(), subject).size());
         });
+    assertEquals(
+        List.of(TestStore.entry(subject, 1), TestStore.entry(subject, 2)),
+        db.get(tx -> tx.journals().of(db.here(), subject)));
   }
 
   @Test
@@ -89,10 +79,9 @@ class JournalIdentityTest {
     return db.store()
         .withSql(
             sql ->
-                sql.query(
+                sql.strings(
                     "select concat(recorded, ' ', happened_day) from journal_entry"
                         + " where partnership = ? and subject = ?",
-                    row -> row.getString(1),
                     List.of(db.here().value(), subject)))
         .get(0);
   }

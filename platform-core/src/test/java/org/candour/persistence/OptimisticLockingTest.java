@@ -1,18 +1,17 @@
 package org.candour.persistence;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.time.LocalDate;
-import java.util.Map;
+import org.candour.application.Commands;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReviewCommand;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.time.AtInstant;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -37,7 +36,7 @@ class OptimisticLockingTest {
   void do_not_extend_the_same_limit_past_each_other(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
     CommandOptions seen = reported().withVersionTag(asked.seen().tag());
-    RequestedReturnsFixture.done(asked.does("ann", until(10), seen));
+    done(asked.does("ann", until(10), seen));
     assertInstanceOf(Outcome.Changed.class, asked.does("ben", until(12), seen));
     assertEquals(1, asked.extensions());
   }
@@ -46,17 +45,15 @@ class OptimisticLockingTest {
   void do_not_raise_a_disagreement_past_what_the_other_recorded(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
     CommandOptions seen = CommandOptions.now().withVersionTag(asked.seen().tag());
-    RequestedReturnsFixture.done(
-        asked.does(
-            "ann", new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))), seen));
+    done(asked.does("ann", Commands.recordFact("died", true), seen));
     assertInstanceOf(Outcome.Changed.class, asked.does("ben", RAISED, seen));
   }
 
   @Test
   void may_extend_one_after_the_other_without_sending_a_version(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    RequestedReturnsFixture.done(asked.does("ann", until(10), reported()));
-    RequestedReturnsFixture.done(asked.does("ben", until(12), reported()));
+    done(asked.does("ann", until(10), reported()));
+    done(asked.does("ben", until(12), reported()));
     assertEquals(2, asked.extensions());
   }
 }

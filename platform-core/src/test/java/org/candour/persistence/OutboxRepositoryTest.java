@@ -11,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.candour.application.Casework;
-import org.candour.application.StubPolicyTextService;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
@@ -38,10 +36,8 @@ class OutboxRepositoryTest {
   }
 
   private static List<OutboxRow> take(TestStore db, Instant now) {
-    return db.get(
-        tx ->
-            tx.repository(OutboxRepository.class)
-                .claimMail(db.here(), ready(now), now.plus(Duration.ofMinutes(5))));
+    return db.repository(OutboxRepository.class)
+        .claimMail(db.here(), ready(now), now.plus(Duration.ofMinutes(5)));
   }
 
   private static List<String> ids(List<OutboxRow> rows) {
@@ -54,15 +50,11 @@ class OutboxRepositoryTest {
     String subject = db.openCase(db.here());
     OutboxRow first = message(TestStore.SAM, subject, "1");
     OutboxRow moved = message(TestStore.SAM, subject, "2");
-    db.run(tx -> tx.repository(OutboxRepository.class).put(db.here(), List.of(first, moved)));
-    db.run(
-        tx ->
-            tx.repository(OutboxRepository.class)
-                .put(db.here(), List.of(message(TestStore.SAM, subject, "1"))));
-    db.run(
-        tx ->
-            tx.repository(OutboxRepository.class)
-                .put(db.here(), List.of(message(TestStore.PAT, subject, "1"))));
+    db.repository(OutboxRepository.class).put(db.here(), List.of(first, moved));
+    db.repository(OutboxRepository.class)
+        .put(db.here(), List.of(message(TestStore.SAM, subject, "1")));
+    db.repository(OutboxRepository.class)
+        .put(db.here(), List.of(message(TestStore.PAT, subject, "1")));
     List<OutboxRow> taken = take(db, NOW);
     assertEquals(ids(List.of(first, moved)).stream().sorted().toList(), ids(taken));
     assertEquals(1, taken.stream().map(OutboxRow::mail).distinct().count());
@@ -74,19 +66,15 @@ class OutboxRepositoryTest {
   void give_a_mail_to_another_worker_under_the_same_id_when_the_claim_expires(TestStore db) {
     db.addSamAndPat(db.here());
     String subject = db.openCase(db.here());
-    db.run(
-        tx ->
-            tx.repository(OutboxRepository.class)
-                .put(db.here(), List.of(message(TestStore.SAM, subject, "1"))));
+    db.repository(OutboxRepository.class)
+        .put(db.here(), List.of(message(TestStore.SAM, subject, "1")));
     OutboxRow taken = take(db, NOW).get(0);
     assertEquals(List.of(), take(db, NOW.plusSeconds(60)));
     OutboxRow again = take(db, LATER).get(0);
     assertEquals(taken.mail(), again.mail());
     assertEquals(2, again.attempts());
-    db.run(
-        tx ->
-            tx.repository(OutboxRepository.class)
-                .end(db.here(), List.of(taken.id()), OutboxRow.State.SENT, "", LATER));
+    db.repository(OutboxRepository.class)
+        .end(db.here(), List.of(taken.id()), OutboxRow.State.SENT, "", LATER);
     assertEquals(List.of(), take(db, LATER.plus(Duration.ofDays(1))));
   }
 
@@ -95,10 +83,8 @@ class OutboxRepositoryTest {
   void do_not_resend_if_the_database_fails_while_recording_delivery(TestStore db) {
     db.addSamAndPat(db.here());
     String subject = db.openCase(db.here());
-    db.run(
-        tx ->
-            tx.repository(OutboxRepository.class)
-                .put(db.here(), List.of(message(TestStore.SAM, subject, "1"))));
+    db.repository(OutboxRepository.class)
+        .put(db.here(), List.of(message(TestStore.SAM, subject, "1")));
     AtomicBoolean goes = new AtomicBoolean(true);
     Store failing =
         new Store() {
@@ -118,14 +104,12 @@ class OutboxRepositoryTest {
   void let_two_workers_take_at_the_same_time_without_waiting_or_sharing(TestStore db) {
     db.addSamAndPat(db.here());
     String subject = db.openCase(db.here());
-    db.run(
-        tx ->
-            tx.repository(OutboxRepository.class)
-                .put(
-                    db.here(),
-                    List.of(
-                        message(TestStore.SAM, subject, "1").unbatched(NOW),
-                        message(TestStore.SAM, subject, "2").unbatched(NOW))));
+    db.repository(OutboxRepository.class)
+        .put(
+            db.here(),
+            List.of(
+                message(TestStore.SAM, subject, "1").unbatched(NOW),
+                message(TestStore.SAM, subject, "2").unbatched(NOW)));
     List<OutboxRow> all = new ArrayList<>();
     db.run(
         tx -> {
@@ -162,12 +146,11 @@ class OutboxRepositoryTest {
           tx.repository(OutboxRepository.class)
               .end(db.here(), ids(rows.subList(2, 3)), OutboxRow.State.FAILED, "no", LATER);
         });
-    Casework casework =
-        new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> LATER);
+    Casework casework = new Casework(db.store(), TestStore.newCache(), () -> LATER);
     casework.mail().purge(db.here(), Duration.ofMinutes(1));
     assertEquals(
         List.of("1", "failed", "late", "waits"),
-        db.get(tx -> tx.repository(OutboxRepository.class).since(db.here(), NOW)).stream()
+        db.repository(OutboxRepository.class).since(db.here(), NOW).stream()
             .map(OutboxRow::occurrence)
             .sorted()
             .toList());
@@ -177,20 +160,12 @@ class OutboxRepositoryTest {
   void keep_a_job_on_one_node_until_its_lease_expires(TestStore db) {
     String job = "job-" + db.here();
     Duration length = Duration.ofHours(1);
-    assertTrue(
-        db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-1", length)));
-    assertFalse(
-        db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-2", length)));
-    assertTrue(
-        db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-1", length)),
-        "prolonged");
+    assertTrue(db.repository(LeaseRepository.class).tryLease(job, "node-1", length));
+    assertFalse(db.repository(LeaseRepository.class).tryLease(job, "node-2", length));
+    assertTrue(db.repository(LeaseRepository.class).tryLease(job, "node-1", length), "prolonged");
     // The holder renews for no time, so the lease has expired by the next statement.
-    assertTrue(
-        db.asked(
-            tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-1", Duration.ZERO)));
-    assertTrue(
-        db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-2", length)));
-    assertFalse(
-        db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-1", length)));
+    assertTrue(db.repository(LeaseRepository.class).tryLease(job, "node-1", Duration.ZERO));
+    assertTrue(db.repository(LeaseRepository.class).tryLease(job, "node-2", length));
+    assertFalse(db.repository(LeaseRepository.class).tryLease(job, "node-1", length));
   }
 }

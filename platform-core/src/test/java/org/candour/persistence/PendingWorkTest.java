@@ -71,7 +71,7 @@ class PendingWorkTest {
   }
 
   private static PartnershipActivity activity(TestStore db) {
-    return db.get(tx -> tx.repository(PendingWorkRepository.class).activity()).stream()
+    return db.repository(PendingWorkRepository.class).activity().stream()
         .filter(activity -> activity.partnership().equals(db.here()))
         .findFirst()
         .orElseThrow();
@@ -79,7 +79,7 @@ class PendingWorkTest {
 
   private static void close(TestStore db, int number, boolean closed) {
     ClosingRow closing = new ClosingRow(number, closed, TestStore.NOW, TestStore.SAM);
-    db.run(tx -> tx.repository(ProvisioningRepository.class).recordClosing(db.here(), closing));
+    db.repository(ProvisioningRepository.class).recordClosing(db.here(), closing);
   }
 
   @Test
@@ -175,7 +175,7 @@ class PendingWorkTest {
 
   private static boolean isRechecked(TestStore db, Instant visited, Instant now) {
     StoredVisit visit = visitAt(db.here(), visited);
-    db.run(tx -> tx.repository(VisitRepository.class).put(db.here(), "job", visit));
+    db.repository(VisitRepository.class).put(db.here(), "job", visit);
     return lists(db, all -> all.withEmailsOrTasks("job", DAY, now));
   }
 
@@ -197,7 +197,7 @@ class PendingWorkTest {
             TestStore.sha(),
             Optional.of(LocalDate.of(2026, 2, 2)),
             false);
-    db.run(tx -> tx.repository(NoteRepository.class).put(db.here(), task));
+    db.repository(NoteRepository.class).put(db.here(), task);
     assertThat(isRechecked(db, TestStore.NOW, LATER)).as("newly saved").isTrue();
     assertThat(isRechecked(db, dayOld.plusSeconds(1), LATER.plus(DAY).minusSeconds(1))).isFalse();
     assertThat(isRechecked(db, dayOld.plusSeconds(1), LATER.plus(DAY))).as("a day old").isTrue();
@@ -222,12 +222,12 @@ class PendingWorkTest {
   @Test
   void a_partnership_is_listed_only_for_the_work_that_it_has(TestStore db) {
     String id = db.openCase(db.here());
-    db.run(tx -> tx.appointments().upsertPerson(db.here(), new PersonRow(TestStore.SAM, "Sam")));
+    db.savePerson(new PersonRow(TestStore.SAM, "Sam"));
     assertThat(pending(db)).isEmpty();
 
     OutboxRow email =
         OutboxRow.of(TestStore.id(), TestStore.SAM, "yours", id, "a", "1", TestStore.NOW);
-    db.run(tx -> tx.repository(OutboxRepository.class).put(db.here(), List.of(email)));
+    db.repository(OutboxRepository.class).put(db.here(), List.of(email));
     assertThat(pending(db)).containsExactly("EMAILS");
 
     db.run(
@@ -241,13 +241,10 @@ class PendingWorkTest {
         });
     assertThat(pending(db)).containsExactly("FILES");
 
-    db.run(
-        tx ->
-            tx.repository(FileTextRepository.class)
-                .put(db.here(), "f1", TestStore.sha(), TestStore.sha()));
+    db.repository(FileTextRepository.class).put(db.here(), "f1", TestStore.sha(), TestStore.sha());
     assertThat(pending(db)).isEmpty();
 
-    db.run(tx -> tx.repository(FileRepository.class).erase(db.here(), id, 1));
+    db.repository(FileRepository.class).erase(db.here(), id, 1);
     assertThat(pending(db)).containsExactly("FILES");
   }
 
@@ -278,7 +275,7 @@ class PendingWorkTest {
             false,
             List.of(new ReleaseRow.PublicFile("copy", "Report", "application/pdf", "pdf", 1)),
             List.of());
-    db.run(tx -> tx.repository(ReleaseRepository.class).save(db.here(), release));
+    db.repository(ReleaseRepository.class).save(db.here(), release);
 
     assertThat(pending(db)).isEmpty();
   }

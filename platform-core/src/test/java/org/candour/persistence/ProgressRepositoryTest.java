@@ -111,7 +111,7 @@ class ProgressRepositoryTest {
         List.of(review("review-2", NOW)),
         List.of(task("old", "post:manager", Kind.DO, Optional.empty())));
     store(db, id, List.of(REVIEW), TASKS);
-    db.run(tx -> tx.repository(TaskRepository.class).markCurrent(db.here(), id));
+    db.repository(TaskRepository.class).markCurrent(db.here(), id);
     Map<String, List<Object>> questions = new HashMap<>();
     questions.put("ProgressRepository.outdated", List.of("", 5));
     questions.put("ProgressRepository.ofCases", List.of(OWNER, List.of(id)));
@@ -192,16 +192,10 @@ class ProgressRepositoryTest {
         () -> ask(db, progress -> progress.outdated(db.here(), "", 5));
     assertThat(outdated.get()).isEmpty();
 
-    db.run(
-        tx ->
-            ((JpaTx) tx)
-                .sql()
-                .update(
-                    "update review_case set tasks_tag = null where partnership = ?",
-                    db.here().value()));
+    db.update("update review_case set tasks_tag = null where partnership = ?", db.here().value());
     assertThat(outdated.get()).hasSize(1);
 
-    db.run(tx -> tx.repository(TaskRepository.class).markCurrent(db.here(), id));
+    db.repository(TaskRepository.class).markCurrent(db.here(), id);
     assertThat(outdated.get()).isEmpty();
   }
 
@@ -226,14 +220,10 @@ class ProgressRepositoryTest {
         .containsExactly(ids.get(1), ids.get(2));
     assertThat(counted).isEqualTo(2);
 
-    db.run(
-        tx ->
-            ((JpaTx) tx)
-                .sql()
-                .update(
-                    "update review_progress set delay_kind = null where partnership = ? and subject = ?",
-                    db.here().value(),
-                    ids.get(1)));
+    db.update(
+        "update review_progress set delay_kind = null where partnership = ? and subject = ?",
+        db.here().value(),
+        ids.get(1));
     List<SummaryRepository.ReviewKey> worst =
         ask(
             db,

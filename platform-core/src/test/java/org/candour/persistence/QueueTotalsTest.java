@@ -24,22 +24,21 @@ class QueueTotalsTest {
 
   @Test
   void count_pending_and_failed_work(TestStore db) {
-    Map<String, Long> waited = db.get(tx -> tx.repository(QueueTotalsRepository.class).waiting());
-    Map<String, Long> failed = db.get(tx -> tx.repository(QueueTotalsRepository.class).failed());
+    Map<String, Long> waited = db.repository(QueueTotalsRepository.class).waiting();
+    Map<String, Long> failed = db.repository(QueueTotalsRepository.class).failed();
     TenancyTest.fill(db);
     assertEquals(
         Map.of("mails", 2L, "callbacks", 1L, "packs", 1L, "scans", 1L, "moves", 3L),
-        increase(waited, db.get(tx -> tx.repository(QueueTotalsRepository.class).waiting())));
+        increase(waited, db.repository(QueueTotalsRepository.class).waiting()));
     assertEquals(
         Map.of("mails", 1L, "callbacks", 0L, "packs", 0L),
-        increase(failed, db.get(tx -> tx.repository(QueueTotalsRepository.class).failed())));
+        increase(failed, db.repository(QueueTotalsRepository.class).failed()));
   }
 
   @Test
   void use_the_database_clock(TestStore db) {
     Duration apart =
-        Duration.between(db.get(tx -> tx.repository(LeaseRepository.class).clock()), Instant.now())
-            .abs();
+        Duration.between(db.repository(LeaseRepository.class).clock(), Instant.now()).abs();
     assertTrue(apart.toSeconds() < 60, apart::toString);
   }
 }

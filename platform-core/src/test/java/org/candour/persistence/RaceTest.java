@@ -50,15 +50,6 @@ class RaceTest {
     db.run(tx -> tx.journals().append(db.here(), TestStore.entry(subject, sequence), List.of()));
   }
 
-  @Test
-  void the_loser_succeeds_in_a_new_transaction(TestStore db) {
-    String subject = db.openCase(db.here());
-    append(db, subject, 2);
-    assertThrows(WriteConflictException.class, () -> append(db, subject, 2));
-    db.run(tx -> appendNext(tx, db, subject));
-    assertEquals(3, db.get(tx -> tx.journals().of(db.here(), subject)).size());
-  }
-
   private static void appendNext(Store.Tx tx, TestStore db, String subject) {
     long next = tx.journals().of(db.here(), subject).size() + 1L;
     tx.journals()

@@ -113,7 +113,7 @@ class SchemaTest {
 
   private static Set<String> names(TestStore db, String query) throws SQLException {
     try (Connection owner = db.server().asOwner()) {
-      return new TreeSet<>(new Sql(owner).query(query, row -> row.getString(1), List.of()));
+      return new TreeSet<>(new Sql(owner).strings(query, List.of()));
     }
   }
 
@@ -128,14 +128,7 @@ class SchemaTest {
     }
 
     @Test
-    void exactly_the_declared_grants(TestStore db) throws SQLException {
-      try (Connection runtime = db.server().asRuntimeUser()) {
-        assertEquals(TableGrants.lines(), RuntimeUserProvisioner.grants(new Sql(runtime)));
-      }
-    }
-
-    @Test
-    void the_same_grants_after_every_migration_whatever_was_added(TestStore db)
+    void exactly_the_declared_grants_after_every_migration_whatever_was_added(TestStore db)
         throws SQLException {
       db.server()
           .asAdministrator(
@@ -145,7 +138,9 @@ class SchemaTest {
                   + DatabaseServer.RUNTIME
                   + "'@'%'");
       db.server().migrate();
-      exactly_the_declared_grants(db);
+      try (Connection runtime = db.server().asRuntimeUser()) {
+        assertEquals(TableGrants.lines(), RuntimeUserProvisioner.grants(new Sql(runtime)));
+      }
     }
 
     @Test

@@ -19,8 +19,7 @@ class SharedRateLimitTest {
   private static Optional<Duration> tryAcquire(
       TestStore db, String person, int capacity, Duration refillInterval) {
     ByteString bucket = ByteString.utf8(person + db.here()).sha256();
-    return db.get(
-        tx -> tx.repository(RateLimitRepository.class).take(bucket, capacity, refillInterval));
+    return db.repository(RateLimitRepository.class).take(bucket, capacity, refillInterval);
   }
 
   @Test
@@ -31,10 +30,8 @@ class SharedRateLimitTest {
     Duration wait = tryAcquire(db, "a", 3, HOUR).orElseThrow();
     assertTrue(wait.compareTo(HOUR) <= 0 && wait.compareTo(HOUR.minusMinutes(5)) > 0, "" + wait);
     assertEquals(Optional.empty(), tryAcquire(db, "b", 3, HOUR), "somebody else");
-    db.run(
-        tx ->
-            tx.repository(RateLimitRepository.class)
-                .refund(ByteString.utf8("a" + db.here()).sha256(), HOUR));
+    db.repository(RateLimitRepository.class)
+        .refund(ByteString.utf8("a" + db.here()).sha256(), HOUR);
     assertEquals(Optional.empty(), tryAcquire(db, "a", 3, HOUR), "one was for nothing");
     assertTrue(tryAcquire(db, "a", 3, HOUR).isPresent());
   }
@@ -43,8 +40,8 @@ class SharedRateLimitTest {
   void is_deleted_once_it_has_expired(TestStore db) {
     tryAcquire(db, "long", 1, HOUR);
     tryAcquire(db, "short", 1, Duration.ofNanos(1_000));
-    assertTrue(db.get(tx -> tx.repository(RateLimitRepository.class).deleteFull()) > 0);
-    assertEquals(0, (int) db.get(tx -> tx.repository(RateLimitRepository.class).deleteFull()));
+    assertTrue(db.repository(RateLimitRepository.class).deleteFull() > 0);
+    assertEquals(0, (int) db.repository(RateLimitRepository.class).deleteFull());
     assertTrue(tryAcquire(db, "long", 1, HOUR).isPresent());
     assertEquals(Optional.empty(), tryAcquire(db, "short", 1, HOUR));
   }

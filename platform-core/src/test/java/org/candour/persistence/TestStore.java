@@ -1,10 +1,14 @@
 package org.candour.persistence;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +17,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.candour.application.Casework;
 import org.candour.application.StubPolicyTextService;
+import org.candour.application.cases.files.FileKeys;
+import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ExpiringCache;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AccessLogRow;
@@ -32,6 +41,9 @@ import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.StoredValue;
+import org.candour.application.messaging.mail.MailOutbox;
+import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.application.people.InitialAppointmentService;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -40,6 +52,7 @@ import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
 import org.candour.persistence.sql.SqlFailureException;
 import org.candour.proof.ByteString;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A store with two open partnerships that no other test uses, with factories for test rows. */
 public record TestStore(
@@ -52,6 +65,8 @@ public record TestStore(
   public static final Instant NOW = Instant.parse("2026-01-14T09:15:00.123456Z");
   public static final PersonId SAM = new PersonId("sam");
   public static final PersonId PAT = new PersonId("pat");
+  public static final FileStorageConfig FILES =
+      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
 
   /** Adds Sam and Pat to a partnership. */
   public void addSamAndPat(PartnershipId partnership) {
@@ -193,51 +208,33 @@ public record TestStore(
 
   /** Inserts a refusal in the legacy, unchained form: Sam tried to record a decision. */
   public void insertLegacyRefusal(String subject, String rules) {
-    try (Connection owner = server.asOwner()) {
-      new Sql(owner)
-          .update(
-              "insert into refusal (partnership, id, person, refused_at, operation, subject,"
-                  + " rule_ids) values (?, ?, 'sam', ?, 'Decide', ?, ?)",
-              here.value(),
-              id(),
-              SqlTimestamps.forStorage(NOW),
-              subject,
-              rules);
-    } catch (SQLException e) {
-      throw new SqlFailureException(e);
-    }
+    updateAsOwner(
+        "insert into refusal (partnership, id, person, refused_at, operation, subject,"
+            + " rule_ids) values (?, ?, 'sam', ?, 'Decide', ?, ?)",
+        here.value(),
+        id(),
+        SqlTimestamps.forStorage(NOW),
+        subject,
+        rules);
   }
 
   /** Sets when agency-wide access to the partnership's cases ended, as a migration does. */
   public void endAgencyWideAccess(Instant end) {
     expireCaches();
-    try (Connection owner = server.asOwner()) {
-      new Sql(owner)
-          .update(
-              "update partnership set everybody_until = ? where partnership = ?",
-              SqlTimestamps.forStorage(end),
-              here.value());
-    } catch (SQLException e) {
-      throw new SqlFailureException(e);
-    }
+    updateAsOwner(
+        "update partnership set everybody_until = ? where partnership = ?",
+        SqlTimestamps.forStorage(end),
+        here.value());
   }
 
   /** Clears the case's subject, as in rows that predate that projection. */
   public void clearSubject(String id) {
-    try (Connection owner = server.asOwner()) {
-      new Sql(owner).update("update review_case set about = null where id = ?", id);
-    } catch (SQLException e) {
-      throw new SqlFailureException(e);
-    }
+    updateAsOwner("update review_case set about = null where id = ?", id);
   }
 
   /** Marks the case as ended. */
   public void conclude(String id) {
-    try (Connection owner = server.asOwner()) {
-      new Sql(owner).update("update review_case set status = 'concluded' where id = ?", id);
-    } catch (SQLException e) {
-      throw new SqlFailureException(e);
-    }
+    updateAsOwner("update review_case set status = 'concluded' where id = ?", id);
   }
 
   static final CaseProjection NO_ROWS =
@@ -267,5 +264,86 @@ public record TestStore(
   public <T> T withSql(Function<Sql, T> work) {
     expireCaches();
     return store.withSql(work);
+  }
+
+  public int update(String statement, Object... values) {
+    return withSql(sql -> sql.update(statement, values));
+  }
+
+  private void updateAsOwner(String statement, Object... values) {
+    try (Connection owner = server.asOwner()) {
+      new Sql(owner).update(statement, values);
+    } catch (SQLException e) {
+      throw new SqlFailureException(e);
+    }
+  }
+
+  /** Returns a repository that makes each call in a transaction of its own. */
+  public <R> R repository(Class<R> type) {
+    InvocationHandler handler =
+        (proxy, method, arguments) ->
+            get(tx -> ReflectionSupport.invokeMethod(method, tx.repository(type), arguments));
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  /** Returns the cache of a node that has just started. */
+  public static ReferenceDataCache newCache() {
+    return newCache(Northshire.FIRST);
+  }
+
+  public static ReferenceDataCache newCache(Framework framework) {
+    return new ReferenceDataCache(new StubPolicyTextService(framework));
+  }
+
+  public Casework casework(InstantSource clock) {
+    return casework(Northshire.FIRST, clock);
+  }
+
+  public Casework casework(Framework framework, InstantSource clock) {
+    return new Casework(store, cache(framework), clock);
+  }
+
+  public TenantUser user(String person) {
+    return new TenantUser(here, new PersonId(person));
+  }
+
+  public String caseId(String reference) {
+    return get(tx -> tx.cases().byReference(here, reference)).orElseThrow().id();
+  }
+
+  public void savePerson(PersonRow person) {
+    run(tx -> tx.appointments().upsertPerson(here, person));
+  }
+
+  public void giveAddress(String person) {
+    savePerson(new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org")));
+  }
+
+  /** Makes the partnership's first appointment, through its journal. */
+  public void appointFirst(
+      ReferenceDataCache cache,
+      InstantSource clock,
+      String name,
+      AppointmentCommand.Appoint first) {
+    new InitialAppointmentService(store, cache, clock)
+        .appoint(here, List.of(new InitialAppointmentService.First(name, first)));
+  }
+
+  public void endAppointments(String person, LocalDate last) {
+    update(
+        "update appointment set valid_until = ? where partnership = ? and person = ?",
+        last,
+        here,
+        person);
+  }
+
+  /** Takes every email that is ready, and marks it as sent. */
+  public List<RenderedMail> deliver(MailOutbox outbox) {
+    List<RenderedMail> sent = new ArrayList<>();
+    for (var next = outbox.next(here); next.isPresent(); next = outbox.next(here)) {
+      sent.add(next.get());
+      outbox.markSent(next.get());
+    }
+    return sent;
   }
 }

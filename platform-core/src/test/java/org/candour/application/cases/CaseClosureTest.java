@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
-import org.candour.application.StubPolicyTextService;
+import org.candour.application.PanelFixture;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -23,10 +23,6 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
-import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.AppointmentRow;
-import org.candour.application.common.store.AppointmentRowFixture;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.reporting.figures.FigureQuery;
 import org.candour.application.reporting.figures.Figures;
@@ -52,25 +48,11 @@ class CaseClosureTest {
   private static final Instant NOW = TestStore.NOW;
 
   private static Casework casework(TestStore db) {
-    return new Casework(db.store(), db.cache(), () -> NOW);
+    return db.casework(() -> NOW);
   }
 
   private static TenantUser holder(TestStore db, PersonId person) {
-    AppointmentRow post =
-        AppointmentRowFixture.of(
-            TestStore.id(),
-            person,
-            "council",
-            "post",
-            Optional.empty(),
-            Optional.of(person.value()),
-            SINCE,
-            Optional.empty());
-    db.run(
-        tx -> {
-          tx.appointments().upsertPerson(db.here(), new PersonRow(person, "Sam " + person.value()));
-          tx.appointments().appoint(db.here(), post);
-        });
+    new PanelFixture(db, NOW).holds(person.value(), "council");
     return new TenantUser(db.here(), person);
   }
 
@@ -205,7 +187,7 @@ class CaseClosureTest {
     assertEquals("Passed to another area", row(db, user, reference).statusLabel());
     assertEquals(List.of(), due(db, user, reference));
     Figures figures =
-        new QueryRunner(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> NOW)
+        new QueryRunner(db.store(), TestStore.newCache(), () -> NOW)
             .read(
                 user,
                 request ->

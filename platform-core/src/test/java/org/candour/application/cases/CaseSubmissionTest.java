@@ -1,24 +1,21 @@
 package org.candour.application.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.AssessmentCounter;
-import org.candour.application.PanelFixture;
+import org.candour.application.Commands;
 import org.candour.application.RequestedReturnsFixture;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.AccessLogRow;
 import org.candour.application.common.store.ReadKind;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
@@ -30,8 +27,7 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("A command that is parsed inside its transaction")
 class CaseSubmissionTest {
-  private static final CaseCommand FACT =
-      new ReviewCommand.RecordFacts(Map.of("abuse", new Value.YesNo(true)));
+  private static final CaseCommand FACT = Commands.recordFact("abuse", true);
   private static final CaseCommand EXTEND =
       new ProgressCommand.Extend("review-1", "returns", "NS-H-03", LocalDate.of(2026, 2, 10), "");
 
@@ -45,10 +41,7 @@ class CaseSubmissionTest {
             framework -> new CaseSubmission.Parsed(command, options),
             options.key().isPresent(),
             wantsCase);
-    return asked
-        .casework()
-        .cases()
-        .submit(RequestedReturnsFixture.user(asked.db(), "ann"), asked.reference(), submission);
+    return asked.casework().cases().submit(asked.db().user("ann"), asked.reference(), submission);
   }
 
   private static List<AccessLogRow> accessLog(RequestedReturnsFixture asked) {
@@ -65,7 +58,7 @@ class CaseSubmissionTest {
   @Test
   void takes_one_transaction_one_assessment_and_at_most_ten_statements(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    Runnable record = () -> PanelFixture.done(submit(asked, FACT, CommandOptions.now(), false));
+    Runnable record = () -> done(submit(asked, FACT, CommandOptions.now(), false));
 
     List<String> sent = StatementRecorder.during(record);
 
@@ -81,11 +74,9 @@ class CaseSubmissionTest {
   void logs_an_access_only_when_it_returns_the_case(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
 
-    assertThat(PanelFixture.done(submit(asked, FACT, CommandOptions.now(), false)).view())
-        .isEmpty();
+    assertThat(done(submit(asked, FACT, CommandOptions.now(), false)).view()).isEmpty();
     assertThat(accessLog(asked)).isEmpty();
-    assertThat(PanelFixture.done(submit(asked, FACT, CommandOptions.now(), true)).view())
-        .isPresent();
+    assertThat(done(submit(asked, FACT, CommandOptions.now(), true)).view()).isPresent();
     assertThat(accessLog(asked)).extracting(AccessLogRow::kind).containsExactly(ReadKind.CASE);
   }
 
@@ -122,21 +113,13 @@ class CaseSubmissionTest {
     Outcome<CaseSubmission.Receipt> first = submit(asked, FACT, keyed, false);
 
     assertThat(submit(asked, FACT, keyed, false)).isEqualTo(first);
-    assertThat(PanelFixture.done(first).tag()).isEqualTo(asked.seen().tag());
+    assertThat(done(first).tag()).isEqualTo(asked.seen().tag());
   }
 
   @Test
   void is_not_parsed_for_a_user_without_access(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    PanelFixture.done(
-        asked
-            .casework()
-            .access()
-            .execute(
-                RequestedReturnsFixture.user(db, "ann"),
-                asked.reference(),
-                new AccessCommand.DeclareConflict(new PersonId("ben"), "A neighbour."),
-                CommandOptions.now()));
+    asked.changeAccess("ann", asked.reference(), Commands.conflict("ben", "A neighbour."));
     CaseService cases = asked.casework().cases();
     CaseSubmission unread =
         new CaseSubmission(
@@ -148,8 +131,8 @@ class CaseSubmissionTest {
 
     for (TenantUser user :
         List.of(
-            RequestedReturnsFixture.user(db, "ben"),
-            RequestedReturnsFixture.user(db, "stranger"),
+            db.user("ben"),
+            db.user("stranger"),
             new TenantUser(new PartnershipId("nowhere"), new PersonId("ann")))) {
       assertThat(cases.submit(user, asked.reference(), unread))
           .isInstanceOf(Outcome.NotFound.class);

@@ -18,7 +18,7 @@ class TypedReferencesTest {
   @Test
   void as_people_write_it(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.referred(db);
-    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
+    TenantUser ann = db.user("ann");
     String small = asked.reference().toLowerCase(Locale.ROOT);
     for (String typed : List.of(small, "Case " + small, small.replace('-', '\u2011'))) {
       assertEquals(

@@ -7,15 +7,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
@@ -101,7 +98,7 @@ class BodyCalendarDeadlineTest {
   private record Office(TestStore db, ReferenceDataCache cache) {
     static Office staffed(TestStore db) {
       PanelFixture.appointed(db);
-      return new Office(db, new ReferenceDataCache(new StubPolicyTextService(framework())));
+      return new Office(db, TestStore.newCache(framework()));
     }
 
     Casework casework() {
@@ -113,8 +110,10 @@ class BodyCalendarDeadlineTest {
     }
 
     String refer() {
-      ReferralCommand.Refer referral = PanelFixture.referral("council");
-      return done(casework().cases().refer(user(), referral, CommandOptions.now())).reference();
+      return done(casework()
+              .cases()
+              .refer(user(), PanelFixture.referral("council"), CommandOptions.now()))
+          .reference();
     }
 
     Optional<LocalDate> due(String reference) {
@@ -195,8 +194,7 @@ class BodyCalendarDeadlineTest {
             .meeting();
     for (CaseCommand command :
         List.<CaseCommand>of(
-            new ProgressCommand.DoStep(
-                "review-1", PAPER, Optional.empty(), Optional.empty(), Map.of()),
+            Commands.doStep(PAPER),
             new ReviewCommand.PassOn(
                 "Eastshire", Optional.empty(), LondonTime.dayOf(TestStore.NOW)))) {
       done(

@@ -6,17 +6,14 @@ import static org.candour.application.PanelFixture.done;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
-import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.domain.body.AttendanceClass;
-import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -42,32 +39,14 @@ class DecisionAfterMeetingTest {
     static Fixture attendedBy(TestStore db, String... members) {
       PanelFixture before = PanelFixture.appointed(db);
       String reference = DecidedCase.referred(before);
-      MeetingStatus booked =
-          done(before
-                  .casework()
-                  .meetings()
-                  .call(
-                      before.user("manager"),
-                      new NewMeetingCommand.CallMeeting(
-                          "panel", new AtInstant(PanelFixture.TEN), MeetingMode.IN_ROOM),
-                      List.of(new AgendaCommand.ListItem(reference, "review-1", "what-next")),
-                      CommandOptions.now()))
-              .status();
+      MeetingStatus booked = done(before.book(new AtInstant(PanelFixture.TEN), reference)).status();
       PanelFixture begun = before.minutes(5);
       for (String member : members) {
-        begun.execute(
-            booked.meeting(),
-            CommandOptions.now(),
-            DecidedCase.arrives(member, AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
+        begun.arrive(booked.meeting(), member);
       }
       PanelFixture later = before.minutes(2 * 24 * 60);
       PersonId chair = new PersonId("director");
-      MeetingView view =
-          later
-              .casework()
-              .meetings()
-              .view(later.user("manager"), "panel", booked.meeting())
-              .orElseThrow();
+      MeetingView view = later.meeting("manager", booked.meeting());
       later.execute(
           booked.meeting(),
           CommandOptions.now().reportedAt(view.timeOfCorrection(chair, true)),
@@ -88,13 +67,7 @@ class DecisionAfterMeetingTest {
     }
 
     List<JournalEntry> decisions() {
-      return at
-          .casework()
-          .cases()
-          .view(at.user("manager"), reference)
-          .orElseThrow()
-          .history()
-          .stream()
+      return at.view("manager", reference).history().stream()
           .filter(entry -> entry.event() instanceof DecisionEvent.DecisionMade)
           .toList();
     }
@@ -116,15 +89,9 @@ class DecisionAfterMeetingTest {
         .asString()
         .contains("Not quorate");
     PersonId chair = new PersonId("director");
-    done(
-        held.at()
-            .casework()
-            .access()
-            .execute(
-                held.at().user("manager"),
-                held.reference(),
-                new AccessCommand.DeclareConflict(chair, "An aunt."),
-                CommandOptions.now()));
+    held.at()
+        .changeAccess(
+            "manager", held.reference(), new AccessCommand.DeclareConflict(chair, "An aunt."));
     assertThat(held.decide(Map.of(), vote("director", "for-council", Ballot.AYE)))
         .isInstanceOf(Outcome.Refused.class)
         .asString()
@@ -164,11 +131,8 @@ class DecisionAfterMeetingTest {
         .onCase(
             "manager",
             held.reference(),
-            new ErasureCommand.Erase(
-                List.of(
-                    new ErasureCommand.Erase.Answer(
-                        held.decisions().get(0).sequence(), DecisionEvent.DISSENT)),
-                "It named a child."));
+            Commands.erase(
+                held.decisions().get(0).sequence(), DecisionEvent.DISSENT, "It named a child."));
     assertThat(held.decisions().toString()).doesNotContain("Alex");
   }
 }

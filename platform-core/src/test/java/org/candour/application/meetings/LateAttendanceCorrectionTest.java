@@ -10,12 +10,10 @@ import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
@@ -64,14 +62,6 @@ class LateAttendanceCorrectionTest {
   }
 
   @Test
-  void the_case_is_not_updated_for_a_change_later_than_the_decision(TestStore db) {
-    DecidedCase decided = DecidedCase.on(db);
-    decided.correctAttendance(45, AttendanceClass.IN_ATTENDANCE, MeetingMode.IN_ROOM);
-    assertEquals(List.of(), decided.corrections());
-    assertEquals(List.of(), decided.attentionItems());
-  }
-
-  @Test
   void only_the_business_unit_may_do_so_since_it_can_invalidate_the_decision(TestStore db) {
     DecidedCase decided = DecidedCase.on(db);
     Outcome<MeetingView> refused = decided.by("inspector", decided.report(10));
@@ -82,16 +72,14 @@ class LateAttendanceCorrectionTest {
     assertEquals(List.of(), decided.corrections());
     assertEquals(List.of(), decided.attentionItems());
     assertInstanceOf(Outcome.Done.class, decided.by("inspector", decided.report(45)));
+    assertEquals(List.of(), decided.corrections(), "a change later than the decision");
   }
 
   @Test
   void nothing_of_its_item_is_shown_to_a_member_who_has_first_to_declare_something(TestStore db) {
     DecidedCase decided = DecidedCase.on(db);
     Casework asking =
-        new Casework(
-            db.store(),
-            new ReferenceDataCache(new StubPolicyTextService(Northshire.declaring())),
-            decided.at()::now);
+        new Casework(db.store(), TestStore.newCache(Northshire.declaring()), decided.at()::now);
     assertEquals(Optional.of("review"), decided.outcome(asking, "manager"));
     assertEquals(Optional.of(MeetingStatus.NOT_SHOWN), decided.outcome(asking, "inspector"));
     assertEquals(Optional.of("review"), decided.outcome(decided.at().casework(), "inspector"));
@@ -101,8 +89,7 @@ class LateAttendanceCorrectionTest {
   void a_member_cannot_withdraw_an_arrival_that_the_decision_counted(TestStore db) {
     DecidedCase decided = DecidedCase.on(db);
     PanelFixture at = decided.at();
-    MeetingView view =
-        at.casework().meetings().view(at.user("manager"), "panel", decided.meeting()).orElseThrow();
+    MeetingView view = at.meeting("manager", decided.meeting());
     MeetingCommand withdrawal =
         new AttendanceCommand.CorrectAttendance(
             view.history().stream()

@@ -11,11 +11,7 @@ import java.util.Optional;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.AgendaCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.ScheduleCommand;
-import org.candour.domain.body.MeetingMode;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.persistence.OnDatabase;
@@ -30,19 +26,11 @@ class MeetingCancellationTest {
   private static final AtInstant OTHER = new AtInstant(Instant.parse("2026-01-20T10:00:00Z"));
 
   private static MeetingView called(PanelFixture panel, String reference, AtInstant starts) {
-    return done(
-        panel
-            .casework()
-            .meetings()
-            .call(
-                panel.user("manager"),
-                new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
-                List.of(new AgendaCommand.ListItem(reference, "review-1", "what-next")),
-                CommandOptions.now()));
+    return done(panel.book(starts, reference));
   }
 
   private static CaseView view(PanelFixture panel, String reference) {
-    return panel.casework().cases().view(panel.user("manager"), reference).orElseThrow();
+    return panel.view("manager", reference);
   }
 
   private static Optional<EventTime> planned(PanelFixture panel, String reference) {
@@ -61,14 +49,12 @@ class MeetingCancellationTest {
     String meeting = called(panel, reference, SET).status().meeting();
     assertEquals(1, view(panel, reference).meetings().size());
 
-    panel.execute(
-        meeting, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("Nobody can come."));
+    panel.execute(meeting, new ScheduleCommand.CallOffMeeting("Nobody can come."));
 
     assertEquals(Optional.empty(), planned(panel, reference));
     assertEquals(List.of(), view(panel, reference).meetings());
     assertEquals(List.of(), panel.casework().lists().meetings(panel.user("manager")));
-    MeetingView off =
-        panel.casework().meetings().view(panel.user("manager"), "panel", meeting).orElseThrow();
+    MeetingView off = panel.meeting("manager", meeting);
     assertTrue(off.status().cancelled());
     assertFalse(off.permissions().canChange());
   }
@@ -80,8 +66,7 @@ class MeetingCancellationTest {
     String first = called(panel, reference, SET).status().meeting();
     called(panel, reference, OTHER);
 
-    panel.execute(
-        first, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("Nobody can come."));
+    panel.execute(first, new ScheduleCommand.CallOffMeeting("Nobody can come."));
 
     assertEquals(Optional.of(OTHER), planned(panel, reference));
   }

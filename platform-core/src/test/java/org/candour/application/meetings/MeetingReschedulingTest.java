@@ -11,18 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
-import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
-import org.candour.domain.body.MeetingMode;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
@@ -52,7 +49,7 @@ class MeetingReschedulingTest {
     }
 
     private static String called(PanelFixture panel, String reference, EventTime starts) {
-      return done(call(panel, reference, starts)).status().meeting();
+      return done(panel.book(starts, reference)).status().meeting();
     }
 
     Outcome<MeetingView> execute(String person, CommandOptions options, MeetingCommand command) {
@@ -64,10 +61,7 @@ class MeetingReschedulingTest {
 
     Optional<EventTime> plannedFor() {
       return panel
-          .casework()
-          .cases()
-          .view(panel.user("manager"), reference)
-          .orElseThrow()
+          .view("manager", reference)
           .assessment()
           .review("review-1")
           .flatMap(review -> review.step("what-next"))
@@ -82,22 +76,6 @@ class MeetingReschedulingTest {
 
   private static List<ListRows.MeetingRow> meetings(PanelFixture panel) {
     return panel.casework().lists().meetings(panel.user("manager"));
-  }
-
-  private static Outcome<MeetingView> call(PanelFixture panel, String reference, EventTime starts) {
-    return panel
-        .casework()
-        .meetings()
-        .call(
-            panel.user("manager"),
-            new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
-            List.of(new AgendaCommand.ListItem(reference, "review-1", "what-next")),
-            CommandOptions.now());
-  }
-
-  private static CommandOptions because(String why) {
-    return new CommandOptions(
-        EntryBasis.ACT, Optional.empty(), Optional.of(why), Optional.empty(), Optional.empty());
   }
 
   @Test
@@ -141,7 +119,7 @@ class MeetingReschedulingTest {
     done(
         planned.execute(
             "manager",
-            because("Nobody can come before."),
+            Commands.because("Nobody can come before."),
             new ScheduleCommand.MoveMeeting(TOO_LATE)));
     assertEquals(Optional.of(TOO_LATE), planned.plannedFor());
   }
@@ -151,7 +129,7 @@ class MeetingReschedulingTest {
     PanelFixture panel = PanelFixture.appointed(db);
     String reference = DecidedCase.referred(panel);
 
-    assertInstanceOf(Outcome.Refused.class, call(panel, reference, TOO_LATE));
+    assertInstanceOf(Outcome.Refused.class, panel.book(TOO_LATE, reference));
     assertEquals(List.of(), meetings(panel));
   }
 
@@ -163,7 +141,7 @@ class MeetingReschedulingTest {
     MeetingService meetings = panel.casework().meetings();
     TenantUser manager = panel.user("manager");
     List<String> closed = List.of("24 January 2026 is not a working day: Saturday.");
-    var item = new AgendaCommand.ListItem(planned.reference(), "review-1", "what-next");
+    var item = Commands.listItem(planned.reference());
 
     assertEquals(closed, meetings.dateWarnings(manager, "panel", planned.meeting(), saturday));
     assertEquals(

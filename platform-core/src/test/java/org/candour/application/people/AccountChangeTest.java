@@ -2,18 +2,16 @@ package org.candour.application.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.application.PanelFixture.refused;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.candour.application.Casework;
-import org.candour.application.StubPolicyTextService;
-import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.Commands;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.command.Outcome;
@@ -32,7 +30,6 @@ import org.candour.application.people.auth.SessionLimits;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.NominatedGroupFixture;
@@ -59,7 +56,7 @@ class AccountChangeTest {
   private Casework casework;
 
   private static ReferenceDataCache newCache() {
-    return new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
+    return TestStore.newCache(NominatedGroupFixture.FRAMEWORK);
   }
 
   /** Ann is the business unit, and Ben works for the council. */
@@ -79,18 +76,11 @@ class AccountChangeTest {
             List.of(
                 new InitialAppointmentService.First(
                     "Ann Carter",
-                    new AppointmentCommand.Appoint(
-                        person,
-                        "council",
-                        new HoldsPost("manager"),
-                        TODAY,
-                        Optional.empty(),
-                        Map.of()))));
+                    Commands.appoint(person, "council", new HoldsPost("manager"), TODAY))));
   }
 
   private static PeopleCommand worksForCouncil(PersonId person) {
-    return new AppointmentCommand.Appoint(
-        person, "council", new WorksFor("council"), TODAY, Optional.empty(), Map.of());
+    return Commands.appoint(person, "council", new WorksFor("council"), TODAY);
   }
 
   private Outcome<PeopleView> as(PersonId account, PeopleCommand command) {
@@ -147,18 +137,7 @@ class AccountChangeTest {
 
   private List<RenderedMail> mails() {
     MailOutbox outbox = new MailOutbox(db.store(), cache, () -> now);
-    List<RenderedMail> all = new ArrayList<>();
-    for (var next = outbox.next(db.here()); next.isPresent(); next = outbox.next(db.here())) {
-      all.add(next.get());
-      outbox.markSent(next.get());
-    }
-    return all;
-  }
-
-  private static String refused(Outcome<?> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
+    return db.deliver(outbox);
   }
 
   @Test

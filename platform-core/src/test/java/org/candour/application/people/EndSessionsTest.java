@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.StubPolicyTextService;
+import org.candour.application.Commands;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -51,8 +51,7 @@ class EndSessionsTest {
   private final PersonId ann;
   private final PersonId ben;
   private final PersonId eve;
-  private final ReferenceDataCache cache =
-      new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
+  private final ReferenceDataCache cache = TestStore.newCache(NominatedGroupFixture.FRAMEWORK);
   private Instant now = SIGNED_IN;
 
   /** Accounts span partnerships, so each test has its own. */
@@ -81,8 +80,7 @@ class EndSessionsTest {
   }
 
   private static AppointmentCommand.Appoint appoint(PersonId person, Holding holding) {
-    return new AppointmentCommand.Appoint(
-        person, "council", holding, TODAY, Optional.empty(), Map.of());
+    return Commands.appoint(person, "council", holding, TODAY);
   }
 
   private Outcome<PeopleView> execute(
@@ -107,9 +105,7 @@ class EndSessionsTest {
 
   private SignInCutoffs otherNode() {
     return new SignInCutoffs(
-        db.store(),
-        new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK)),
-        () -> now);
+        db.store(), TestStore.newCache(NominatedGroupFixture.FRAMEWORK), () -> now);
   }
 
   @Test

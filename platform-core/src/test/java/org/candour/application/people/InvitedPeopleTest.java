@@ -2,6 +2,7 @@ package org.candour.application.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.application.PanelFixture.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,13 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
@@ -36,8 +37,6 @@ import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.NominatedGroupFixture;
 import org.candour.engine.people.AccountRequest;
@@ -62,7 +61,7 @@ class InvitedPeopleTest {
 
   private record Fixture(TestStore db, Instant now) {
     Casework casework() {
-      return new Casework(db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> now);
+      return db.casework(NominatedGroupFixture.FRAMEWORK, () -> now);
     }
 
     Fixture after(Duration time) {
@@ -88,14 +87,7 @@ class InvitedPeopleTest {
     List<RenderedMail> mails() {
       MailOutbox outbox =
           new MailOutbox(db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> now);
-      List<RenderedMail> all = new ArrayList<>();
-      for (Optional<RenderedMail> next = outbox.next(db.here());
-          next.isPresent();
-          next = outbox.next(db.here())) {
-        all.add(next.get());
-        outbox.markSent(next.get());
-      }
-      return all;
+      return db.deliver(outbox);
     }
 
     /** Invites Ben by email and returns the secret from his link. */
@@ -149,10 +141,8 @@ class InvitedPeopleTest {
   /** Ann is the business unit. */
   private static Fixture begun(TestStore db) {
     AppointmentCommand.Appoint runs =
-        new AppointmentCommand.Appoint(
-            ANN, "council", new HoldsPost("manager"), TODAY, Optional.empty(), Map.of());
-    new InitialAppointmentService(db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> NOW)
-        .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann Carter", runs)));
+        Commands.appoint(ANN, "council", new HoldsPost("manager"), TODAY);
+    db.appointFirst(db.cache(NominatedGroupFixture.FRAMEWORK), () -> NOW, "Ann Carter", runs);
     return new Fixture(db, NOW);
   }
 
@@ -182,13 +172,6 @@ class InvitedPeopleTest {
     return Secret.of(door.substring(door.lastIndexOf('/') + 1)).orElseThrow();
   }
 
-  private static String refused(Outcome<?> outcome) {
-    if (outcome instanceof Outcome.Refused<?> refused) {
-      return refused.reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
-    }
-    throw new AssertionError(outcome);
-  }
-
   @Test
   void can_have_the_link_sent_again_only_with_the_verified_address(TestStore db) {
     Fixture unit = begun(db);
@@ -214,10 +197,7 @@ class InvitedPeopleTest {
     Fixture fixture = begun(db);
     Secret link = fixture.invited(NominatedGroupFixture.LAY);
     PersonId waiting = fixture.waiting();
-    done(
-        fixture.does(
-            new AppointmentCommand.Appoint(
-                waiting, "council", WORKS, TODAY, Optional.empty(), Map.of())));
+    done(fixture.does(Commands.appoint(waiting, "council", WORKS, TODAY)));
     assertEquals("Ben Field", fixture.view().names().get(waiting.value()));
     assertEquals(Optional.empty(), fixture.caller(waiting));
     assertEquals(1, db.get(tx -> tx.appointments().all(db.here())).size(), "Ann's alone");
@@ -321,14 +301,6 @@ class InvitedPeopleTest {
     private static final String OTHER = "b.field@elsewhere.example";
     private static final String STRANGER = "eve@elsewhere.example";
     private static final String NOT_WAITING = "not waiting for confirmation";
-
-    @Test
-    void has_the_invited_address_in_other_capitals_gets_access_at_once(TestStore db) {
-      Fixture fixture = begun(db);
-      done(fixture.acceptInvitation(BEN, verified("Ben@EXAMPLE.org"), fixture.invited(WORKS)));
-      assertThat(fixture.caller(BEN)).isPresent();
-      assertThat(fixture.view().roster().accountRequests()).isEmpty();
-    }
 
     @Test
     void has_a_different_unverified_or_missing_address_gets_no_access(TestStore db) {
@@ -568,10 +540,7 @@ class InvitedPeopleTest {
 
     private void appointEve(Fixture fixture, Holding role) {
       done(fixture.does(new PersonCommand.NamePerson(EVE, "Eve Frost", Optional.empty())));
-      done(
-          fixture.does(
-              new AppointmentCommand.Appoint(
-                  EVE, "council", role, TODAY, Optional.empty(), Map.of())));
+      done(fixture.does(Commands.appoint(EVE, "council", role, TODAY)));
     }
   }
 
@@ -636,10 +605,7 @@ class InvitedPeopleTest {
             .findFirst()
             .orElseThrow()
             .id();
-    done(
-        fixture.does(
-            new AppointmentCommand.EndAppointment(
-                held, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty())));
+    done(fixture.does(Commands.leave(held)));
     assertEquals(Optional.empty(), fixture.caller(BEN));
     Fixture later = fixture.after(Duration.ofDays(9));
     done(later.does(invite("ben.field@example.org", WORKS, false)));

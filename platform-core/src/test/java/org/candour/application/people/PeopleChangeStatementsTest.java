@@ -1,13 +1,12 @@
 package org.candour.application.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
+import org.candour.application.Commands;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeopleCommand;
@@ -29,20 +28,16 @@ import org.junit.jupiter.api.Test;
 class PeopleChangeStatementsTest {
   @Test
   void are_reviewed_for_a_new_email_address_but_not_for_a_telephone_number(TestStore db) {
-    ReferenceDataCache cache =
-        new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
+    ReferenceDataCache cache = TestStore.newCache(NominatedGroupFixture.FRAMEWORK);
     AppointmentCommand.Appoint manager =
-        new AppointmentCommand.Appoint(
+        Commands.appoint(
             new PersonId("ann"),
             "council",
             new HoldsPost("manager"),
-            LondonTime.dayOf(TestStore.NOW),
-            Optional.empty(),
-            Map.of());
-    new InitialAppointmentService(db.store(), cache, () -> TestStore.NOW)
-        .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann", manager)));
+            LondonTime.dayOf(TestStore.NOW));
+    db.appointFirst(cache, () -> TestStore.NOW, "Ann", manager);
     PeopleService people = new Casework(db.store(), cache, () -> TestStore.NOW).people();
-    TenantUser ann = new TenantUser(db.here(), new PersonId("ann"));
+    TenantUser ann = db.user("ann");
 
     assertThat(
             statements(
@@ -62,6 +57,6 @@ class PeopleChangeStatementsTest {
   private static List<String> statements(
       PeopleService people, TenantUser user, PeopleCommand command) {
     return StatementRecorder.during(
-        () -> PanelFixture.done(people.execute(user, command, CommandOptions.now())));
+        () -> done(people.execute(user, command, CommandOptions.now())));
   }
 }

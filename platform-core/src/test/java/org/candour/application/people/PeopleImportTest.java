@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
-import org.candour.application.StubPolicyTextService;
+import org.candour.application.Commands;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -37,7 +37,6 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
-import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.NominatedGroupFixture;
@@ -60,15 +59,12 @@ class PeopleImportTest {
   private record Unit(TestStore db) {
     static Unit on(TestStore db) {
       AppointmentCommand.Appoint manager =
-          new AppointmentCommand.Appoint(
+          Commands.appoint(
               new PersonId("ann"),
               "council",
               new HoldsPost("manager"),
-              LondonTime.dayOf(TestStore.NOW),
-              Optional.empty(),
-              Map.of());
-      new InitialAppointmentService(db.store(), cache(), () -> TestStore.NOW)
-          .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann Carter", manager)));
+              LondonTime.dayOf(TestStore.NOW));
+      db.appointFirst(cache(), () -> TestStore.NOW, "Ann Carter", manager);
       return new Unit(db);
     }
 
@@ -77,7 +73,7 @@ class PeopleImportTest {
     }
 
     TenantUser user(String person) {
-      return new TenantUser(db.here(), new PersonId(person));
+      return db.user(person);
     }
 
     TableImport importer(boolean handOver) {
@@ -111,19 +107,12 @@ class PeopleImportTest {
               .findFirst()
               .orElseThrow()
               .id();
-      done(
-          casework()
-              .people()
-              .execute(
-                  user("ann"),
-                  new AppointmentCommand.EndAppointment(
-                      id, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty()),
-                  CommandOptions.now()));
+      done(casework().people().execute(user("ann"), Commands.leave(id), CommandOptions.now()));
     }
   }
 
   private static ReferenceDataCache cache() {
-    return new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
+    return TestStore.newCache(NominatedGroupFixture.FRAMEWORK);
   }
 
   private static TableFile table(String rows) throws UnreadableTableException {

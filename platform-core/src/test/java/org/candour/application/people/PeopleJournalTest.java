@@ -27,19 +27,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
-import org.candour.application.StubPolicyTextService;
+import org.candour.application.Commands;
+import org.candour.application.PanelFixture;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.RefusalEntry;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.AppointmentRow;
-import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.records.audittrail.PeopleHistory;
@@ -71,7 +69,7 @@ class PeopleJournalTest {
   private static final HoldsPost MANAGER = new HoldsPost("manager");
 
   private static Casework casework(TestStore db, Instant now) {
-    return new Casework(db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> now);
+    return db.casework(NominatedGroupFixture.FRAMEWORK, () -> now);
   }
 
   private static Casework casework(TestStore db) {
@@ -191,14 +189,7 @@ class PeopleJournalTest {
         throws SQLException, IOException {
       TenantUser user = begun(db);
       PeopleView view = does(db, user, named(BEN, "Ben Field"), lay(BEN));
-      does(
-          db,
-          user,
-          new AppointmentCommand.EndAppointment(
-              view.roster().held().get(1).id(),
-              Optional.empty(),
-              AppointmentEnded.Because.LEFT,
-              Optional.empty()));
+      does(db, user, Commands.leave(view.roster().held().get(1).id()));
       assertEquals(List.of(), found(db));
     }
 
@@ -241,17 +232,14 @@ class PeopleJournalTest {
       TenantUser ben = new TenantUser(db.here(), BEN);
       Casework before =
           new Casework(
-              db.store(),
-              new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK)),
-              () -> TestStore.NOW);
+              db.store(), TestStore.newCache(NominatedGroupFixture.FRAMEWORK), () -> TestStore.NOW);
       List<Optional<String>> seen = new ArrayList<>();
       for (PeopleCommand command :
           List.of(
               named(BEN, "Ben Field"),
               lay(BEN),
               named(BEN, "Ben Hill"),
-              new ErasureCommand.Erase(
-                  List.of(new ErasureCommand.Erase.Answer(5, "name")), "He asked for it"),
+              Commands.erase(5, "name", "He asked for it"),
               new AppointmentCommand.WithdrawAppointment(4, "It was somebody else"))) {
         does(db, ann, command);
         seen.add(before.partnerships().caller(ben).map(Caller::name));
@@ -267,11 +255,7 @@ class PeopleJournalTest {
       PeopleView view = does(db, ann, lay(BEN));
       assertTrue(before.partnerships().caller(ben).isPresent());
       String last = view.roster().held().get(view.roster().held().size() - 1).id();
-      does(
-          db,
-          ann,
-          new AppointmentCommand.EndAppointment(
-              last, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty()));
+      does(db, ann, Commands.leave(last));
       assertTrue(before.partnerships().caller(ben).isEmpty());
     }
 
@@ -282,14 +266,7 @@ class PeopleJournalTest {
       TenantUser ben = new TenantUser(db.here(), BEN);
       assertTrue(casework(db).partnerships().caller(ben).isPresent());
       assertTrue(hasAccessToOtherPartnership(db, BEN));
-      does(
-          db,
-          ann,
-          new AppointmentCommand.EndAppointment(
-              view.roster().held().get(1).id(),
-              Optional.empty(),
-              AppointmentEnded.Because.LEFT,
-              Optional.empty()));
+      does(db, ann, Commands.leave(view.roster().held().get(1).id()));
       assertTrue(casework(db).partnerships().caller(ben).isEmpty());
       assertFalse(hasAccessToOtherPartnership(db, BEN));
       assertInstanceOf(
@@ -527,28 +504,15 @@ class PeopleJournalTest {
 
   @Test
   void and_appointments_that_predate_the_journal_are_backfilled_once(TestStore db) {
-    AppointmentRow post =
-        AppointmentRowFixture.of(
-            TestStore.id(),
-            ANN,
-            "council",
-            "post",
-            Optional.empty(),
-            Optional.of("manager"),
-            LocalDate.of(2026, 1, 1),
-            Optional.empty());
-    db.run(
-        tx -> {
-          tx.appointments().upsertPerson(db.here(), new PersonRow(ANN, "Ann Carter"));
-          tx.appointments().appoint(db.here(), post);
-        });
+    PanelFixture.manager(db, "ann");
+    List<AppointmentRow> before = db.get(tx -> tx.appointments().all(db.here()));
     assertTrue(first(db).backfillJournal(db.here()));
     assertFalse(first(db).backfillJournal(db.here()));
     TenantUser ann = new TenantUser(db.here(), ANN);
     assertEquals(
         List.of("person-named", "appointed"),
         entries(db, ann).stream().map(StoredEntry::kind).toList());
-    assertEquals(List.of(post), db.get(tx -> tx.appointments().all(db.here())));
+    assertEquals(before, db.get(tx -> tx.appointments().all(db.here())));
     does(db, ann, named(BEN, "Ben Field"), lay(BEN));
     assertFalse(first(db).backfillJournal(db.there()));
   }

@@ -2,18 +2,14 @@ package org.candour.application.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.persistence.TestStore.FILES;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.StubPolicyTextService;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.Commands;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
@@ -30,11 +26,9 @@ import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PrivacyDetail;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.NominatedGroupFixture;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -45,34 +39,27 @@ class PrivacyNoticeTest {
   private final TestStore db;
   private final TenantUser manager;
   private final TenantUser member;
-  private final ReferenceDataCache cache =
-      new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
+  private final ReferenceDataCache cache = TestStore.newCache(NominatedGroupFixture.FRAMEWORK);
   private final Casework casework;
   private final PrivacyNoticeService notices;
 
   PrivacyNoticeTest(TestStore db) {
     this.db = db;
-    manager = new TenantUser(db.here(), new PersonId("ann"));
-    member = new TenantUser(db.here(), new PersonId("ben"));
+    manager = db.user("ann");
+    member = db.user("ben");
     casework = new Casework(db.store(), cache, () -> TestStore.NOW);
     notices = casework.privacyNotices();
   }
 
   @BeforeEach
   void appointPeople() {
-    new InitialAppointmentService(db.store(), cache, () -> TestStore.NOW)
-        .appoint(
-            db.here(),
-            List.of(
-                new InitialAppointmentService.First(
-                    "Ann", appoint(manager, new HoldsPost("manager")))));
+    db.appointFirst(cache, () -> TestStore.NOW, "Ann", appoint(manager, new HoldsPost("manager")));
     record(new PersonCommand.NamePerson(member.person(), "Ben"));
     record(appoint(member, new WorksFor("council")));
   }
 
   private static AppointmentCommand.Appoint appoint(TenantUser user, Holding holding) {
-    return new AppointmentCommand.Appoint(
-        user.person(), "council", holding, LocalDate.of(2026, 1, 14), Optional.empty(), Map.of());
+    return Commands.appoint(user.person(), "council", holding, LocalDate.of(2026, 1, 14));
   }
 
   private void record(PeopleCommand command) {
@@ -111,8 +98,7 @@ class PrivacyNoticeTest {
     assertThat(notices.findPublic(db.there())).isEmpty();
 
     done(save(manager, "dpo@example.org", "", false));
-    FileStorageConfig files = FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
-    done(new PublicPageService(db.store(), cache, () -> TestStore.NOW, files).turn(manager, true));
+    done(new PublicPageService(db.store(), cache, () -> TestStore.NOW, FILES).turn(manager, true));
     assertThat(notices.findPublic(db.here())).isPresent();
   }
 
@@ -135,10 +121,7 @@ class PrivacyNoticeTest {
     long saved = journal.get(journal.size() - 1).sequence();
 
     try (RecordedSecurityLog log = RecordedSecurityLog.start()) {
-      record(
-          new ErasureCommand.Erase(
-              List.of(new ErasureCommand.Erase.Answer(saved, PrivacyDetail.OFFICER.key())),
-              "She has left."));
+      record(Commands.erase(saved, PrivacyDetail.OFFICER.key(), "She has left."));
       assertThat(log.lines()).singleElement().asString().startsWith("{event=data-erased, ");
     }
 

@@ -1,18 +1,19 @@
 package org.candour.application.policy;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.BackgroundWork;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -20,18 +21,14 @@ import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.StoredCalendar;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.application.policy.casemigration.DryRunView;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.persistence.OnDatabase;
@@ -50,27 +47,10 @@ class ApproverTest {
 
   /** The first version gives agencies 10 days, the second 8. */
   private static final PolicyTextService TEXTS =
-      new PolicyTextService() {
-        private final Framework first = approvedBySchools(Northshire.FIRST);
-        private final Framework second =
-            Northshire.version(2, FEBRUARY, PathwayFixtures.rapidReview(8));
-
-        @Override
-        public Map<String, ByteString> bundled() {
-          return Map.of();
-        }
-
-        @Override
-        public Framework framework(ByteString text) {
-          return text.utf8().equals(SECOND) ? second : first;
-        }
-
-        @Override
-        public WorkingCalendar calendar(String region, StoredCalendar stored) {
-          return new WorkingCalendar(
-              region, stored.version(), Map.of(), LocalDate.of(2028, 12, 31));
-        }
-      };
+      new StubPolicyTextService(
+          approvedBySchools(Northshire.FIRST),
+          ByteString.utf8(SECOND),
+          Northshire.version(2, FEBRUARY, PathwayFixtures.rapidReview(8)));
 
   private static Framework approvedBySchools(Framework plain) {
     return new Framework(
@@ -89,41 +69,30 @@ class ApproverTest {
   }
 
   private static AppointmentCommand.Appoint appointment(String person, String agency, String post) {
-    return new AppointmentCommand.Appoint(
-        new PersonId(person),
-        agency,
-        new HoldsPost(post),
-        LocalDate.of(2026, 1, 14),
-        Optional.empty(),
-        Map.of());
+    return Commands.appoint(
+        new PersonId(person), agency, new HoldsPost(post), LocalDate.of(2026, 1, 14));
   }
 
   @Test
   void sees_only_the_date_changes_for_cases_they_cannot_access(TestStore db) {
     ReferenceDataCache cache = new ReferenceDataCache(TEXTS);
-    new InitialAppointmentService(db.store(), cache, () -> NOW)
-        .appoint(
-            db.here(),
-            List.of(
-                new InitialAppointmentService.First(
-                    "Ann Carter", appointment("ann", "council", "manager"))));
-    TenantUser ann = new TenantUser(db.here(), new PersonId("ann"));
-    TenantUser mo = new TenantUser(db.here(), new PersonId("mo"));
+    db.appointFirst(cache, () -> NOW, "Ann Carter", appointment("ann", "council", "manager"));
+    TenantUser ann = db.user("ann");
+    TenantUser mo = db.user("mo");
     Casework casework = new Casework(db.store(), cache, () -> NOW);
     for (PeopleCommand named :
         List.of(
             new PersonCommand.NamePerson(mo.person(), "Mo Hall"),
             appointment("mo", "schools", "head"))) {
-      RequestedReturnsFixture.done(casework.people().execute(ann, named, CommandOptions.now()));
+      done(casework.people().execute(ann, named, CommandOptions.now()));
     }
-    ReferralCommand.Refer referral = PanelFixture.referral("council");
     String reference =
-        RequestedReturnsFixture.done(casework.cases().refer(ann, referral, CommandOptions.now()))
+        done(casework.cases().refer(ann, PanelFixture.referral("council"), CommandOptions.now()))
             .reference();
     assertTrue(casework.cases().view(mo, reference).isEmpty(), "it does not open for them");
 
     DraftView begun =
-        RequestedReturnsFixture.done(
+        done(
             casework
                 .drafts()
                 .execute(
@@ -143,7 +112,7 @@ class ApproverTest {
         "there is nothing to approve");
     assertEquals(List.of("Mo Hall"), casework.versions().approvers(ann, Set.of(ann.person())));
     assertEquals(List.of(), casework.versions().approvers(ann, Set.of(ann.person(), mo.person())));
-    RequestedReturnsFixture.done(
+    done(
         casework
             .drafts()
             .execute(
@@ -151,7 +120,7 @@ class ApproverTest {
                 new PolicyDraftCommand.ReviseDraft(draft, 1, SECOND, ""),
                 CommandOptions.now()));
     VersionView sent =
-        RequestedReturnsFixture.done(
+        done(
             casework
                 .versions()
                 .execute(
@@ -185,7 +154,7 @@ class ApproverTest {
     assertEquals(
         1, casework.trials().view(ann, tried).orElseThrow().changes().get(0).cases().size());
 
-    RequestedReturnsFixture.done(
+    done(
         casework
             .versions()
             .execute(

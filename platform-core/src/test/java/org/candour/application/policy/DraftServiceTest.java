@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.StubPolicyTextService;
-import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.Commands;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A draft of a policy")
 class DraftServiceTest {
   private static final ReferenceDataCache POLICIES =
-      new ReferenceDataCache(new StubPolicyTextService(NominatedGroupFixture.FRAMEWORK));
+      TestStore.newCache(NominatedGroupFixture.FRAMEWORK);
 
   private static Casework casework(TestStore db) {
     return new Casework(db.store(), POLICIES, () -> TestStore.NOW);
@@ -45,19 +44,14 @@ class DraftServiceTest {
   private static TenantUser person(TestStore db, String id) {
     new InitialAppointmentService(db.store(), POLICIES, () -> TestStore.NOW)
         .appoint(db.here(), List.of(runs("ann"), runs("ben")));
-    return new TenantUser(db.here(), new PersonId(id));
+    return db.user(id);
   }
 
   private static InitialAppointmentService.First runs(String id) {
     return new InitialAppointmentService.First(
         id,
-        new AppointmentCommand.Appoint(
-            new PersonId(id),
-            "council",
-            new HoldsPost("manager"),
-            LocalDate.of(2026, 1, 14),
-            Optional.empty(),
-            Map.of()));
+        Commands.appoint(
+            new PersonId(id), "council", new HoldsPost("manager"), LocalDate.of(2026, 1, 14)));
   }
 
   private static Outcome<DraftView> does(

@@ -1,6 +1,7 @@
 package org.candour.application.assurance.scrutiny;
 
 import static org.candour.application.PanelFixture.done;
+import static org.candour.application.PanelFixture.refusals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,13 +11,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
+import org.candour.application.CaseworkFixture;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AppointmentCommand;
@@ -25,13 +27,11 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.StoredEntry;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
@@ -41,7 +41,6 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.NominatedGroupFixture;
@@ -61,37 +60,26 @@ class AuditSamplerTest {
       new SamplingFrame(TODAY.minusYears(1), TODAY.plusDays(30), Optional.empty());
 
   /** A partnership with its people, at a fixed time. */
-  private record Fixture(TestStore db, Instant now) {
+  private record Fixture(TestStore db, Instant now) implements CaseworkFixture {
     static Fixture staffed(TestStore db) {
       Fixture at = new Fixture(db, TestStore.NOW);
-      InitialAppointmentService initialAppointments =
-          new InitialAppointmentService(
-              db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> at.now);
-      assertTrue(
-          initialAppointments.appoint(
-              db.here(),
-              List.of(
-                  new InitialAppointmentService.First(
-                      "Ann Carter", appointment("ann", new HoldsPost("manager"))))));
+      db.appointFirst(
+          db.cache(NominatedGroupFixture.FRAMEWORK),
+          at::now,
+          "Ann Carter",
+          appointment("ann", new HoldsPost("manager")));
       at.knows("ben", new HoldsPost("manager"));
       at.knows("sue", new HoldsPost("scrutineer"));
       at.knows("tom", new HoldsPost("scrutineer"));
       at.knows("dan", new HoldsPost("director"));
       at.appoints(
           new PersonCommand.NamePerson(new PersonId("officer"), "Officer"),
-          new AppointmentCommand.Appoint(
-              new PersonId("officer"),
-              "police",
-              new WorksFor("police"),
-              TODAY,
-              Optional.empty(),
-              Map.of()));
+          Commands.appoint(new PersonId("officer"), "police", new WorksFor("police"), TODAY));
       return at;
     }
 
     static AppointmentCommand.Appoint appointment(String person, Holding holding) {
-      return new AppointmentCommand.Appoint(
-          new PersonId(person), "council", holding, TODAY, Optional.empty(), Map.of());
+      return Commands.appoint(new PersonId(person), "council", holding, TODAY);
     }
 
     void knows(String person, Holding holding) {
@@ -110,18 +98,13 @@ class AuditSamplerTest {
       return new Fixture(db, now.plus(time));
     }
 
-    Casework casework() {
-      return new Casework(db.store(), db.cache(NominatedGroupFixture.FRAMEWORK), () -> now);
-    }
-
-    TenantUser user(String person) {
-      return new TenantUser(db.here(), new PersonId(person));
+    @Override
+    public Casework casework() {
+      return db.casework(NominatedGroupFixture.FRAMEWORK, () -> now);
     }
 
     String refer() {
-      ReferralCommand.Refer referral = PanelFixture.referral("police");
-      return done(casework().cases().refer(user("officer"), referral, CommandOptions.now()))
-          .reference();
+      return refer("officer", PanelFixture.referral("police"));
     }
 
     Set<String> refer(int cases) {
@@ -131,25 +114,12 @@ class AuditSamplerTest {
     }
 
     void declareConflict(String reference, String person) {
-      done(
-          casework()
-              .access()
-              .execute(
-                  user("ann"),
-                  reference,
-                  new AccessCommand.DeclareConflict(new PersonId(person), "A cousin."),
-                  CommandOptions.now()));
+      changeAccess("ann", reference, Commands.conflict(person, "A cousin."));
     }
 
     void endConflict(String reference, String person) {
-      done(
-          casework()
-              .access()
-              .execute(
-                  user("ann"),
-                  reference,
-                  new AccessCommand.EndConflict(new PersonId(person), "Not a cousin."),
-                  CommandOptions.now()));
+      changeAccess(
+          "ann", reference, new AccessCommand.EndConflict(new PersonId(person), "Not a cousin."));
     }
 
     Outcome<SampleView> draws(String person, SamplingFrame frame, int size, String seed) {
@@ -172,13 +142,6 @@ class AuditSamplerTest {
     PeopleHistory history(String person) {
       return casework().auditTrail().ofPartnership(user(person)).orElseThrow();
     }
-  }
-
-  private static List<String> refused(Outcome<SampleView> outcome) {
-    if (outcome instanceof Outcome.Refused<SampleView> refused) {
-      return refused.reasons().stream().map(Reason::message).toList();
-    }
-    throw new AssertionError(outcome);
   }
 
   private static List<String> references(SampleView sample) {
@@ -219,7 +182,7 @@ class AuditSamplerTest {
       at.refer();
       assertEquals(
           List.of("Only the scrutineer can choose an audit sample."),
-          refused(at.draws("ann", YEAR, 4, "1")));
+          refusals(at.draws("ann", YEAR, 4, "1")));
       for (String person : List.of("dan", "officer", "nobody")) {
         assertInstanceOf(Outcome.NotFound.class, at.draws(person, YEAR, 4, "1"), person);
       }
@@ -253,7 +216,7 @@ class AuditSamplerTest {
   @Nested
   class A_case_in_which_a_user_has_a_conflict {
     @Test
-    void is_never_drawn_by_them(TestStore db) {
+    void is_never_drawn_by_them_and_counts_as_added_for_others(TestStore db) {
       Fixture at = Fixture.staffed(db);
       Set<String> cases = at.refer(6);
       String closed = cases.iterator().next();
@@ -264,33 +227,27 @@ class AuditSamplerTest {
       assertEquals(Optional.of(5), drawn.row().population());
       assertEquals(Optional.of(SampleDraw.hash(cases)), drawn.populationHash());
       assertFalse(references(drawn).contains(closed));
+      assertEquals(
+          Optional.of(new SampleView.Repeated(false, 6, 1, 0)),
+          later.sees("tom", drawn).repeated());
+      assertTrue(later.sees("sue", drawn).repeated().orElseThrow().same());
       assertTrue(
           references(done(later.draws("tom", YEAR, 50, "1"))).contains(closed),
           "to somebody else it is open");
     }
 
     @Test
-    void is_named_to_them_in_no_sample_of_others_and_in_no_journal(TestStore db) {
-      Fixture at = Fixture.staffed(db);
-      at.refer(4);
-      SampleView drawn = at.drawn(4, "1");
-      String closed = references(drawn).get(1);
-      at.declareConflict(closed, "ben");
-      SampleView seen = at.sees("ben", drawn);
-      assertFalse(references(seen).contains(closed));
-      assertEquals(3, visibleSampleEvent(at, "ben").drawn().size());
-      assertEquals(4, visibleSampleEvent(at, "ann").drawn().size());
-      assertFalse(visibleSampleEvent(at, "ben").drawn().contains(closed));
-    }
-
-    @Test
-    void is_not_revealed_by_any_count_or_hash_whether_drawn_or_not(TestStore db) {
+    void is_not_revealed_by_its_name_or_any_count_or_hash_whether_drawn_or_not(TestStore db) {
       Fixture at = Fixture.staffed(db);
       Set<String> cases = at.refer(4);
       SampleView drawn = at.drawn(2, "1");
       for (String closed : cases) {
         at.declareConflict(closed, "ben");
         assertNothingRevealed(at, "ben", drawn);
+        assertEquals(
+            references(drawn).stream().filter(other -> !other.equals(closed)).toList(),
+            references(at.sees("ben", drawn)));
+        assertEquals(references(drawn), visibleSampleEvent(at, "ann").drawn());
         assertEquals(drawn, at.sees("ann", drawn), "to others nothing is closed");
         at.endConflict(closed, "ben");
         assertEquals(drawn, at.sees("ben", drawn), "nor to them any more");
@@ -374,19 +331,6 @@ class AuditSamplerTest {
     }
 
     @Test
-    void counts_cases_hidden_from_the_original_user_as_added_for_others(TestStore db) {
-      Fixture at = Fixture.staffed(db);
-      Set<String> cases = at.refer(5);
-      at.declareConflict(cases.iterator().next(), "sue");
-      Fixture later = at.later(Duration.ofDays(1));
-      SampleView drawn = later.drawn(2, "1");
-      assertEquals(
-          Optional.of(new SampleView.Repeated(false, 5, 1, 0)),
-          later.sees("tom", drawn).repeated());
-      assertTrue(later.sees("sue", drawn).repeated().orElseThrow().same());
-    }
-
-    @Test
     void reflects_a_corrected_referral_date(TestStore db) {
       Fixture at = Fixture.staffed(db);
       Set<String> cases = at.refer(3);
@@ -394,7 +338,7 @@ class AuditSamplerTest {
       SampleView drawn = done(at.draws("sue", day, 3, "1"));
       Fixture later = at.later(Duration.ofDays(1));
       String moved = cases.iterator().next();
-      var view = later.casework().cases().view(later.user("ann"), moved).orElseThrow();
+      var view = later.view("ann", moved);
       long sequence =
           view.history().stream()
               .filter(e -> e.event() instanceof ReviewOpened)
@@ -423,12 +367,13 @@ class AuditSamplerTest {
     at.refer();
     SamplingFrame before =
         new SamplingFrame(TODAY.minusYears(2), TODAY.minusYears(1), Optional.empty());
-    assertTrue(refused(at.draws("sue", before, 4, "1")).get(0).startsWith("There are no cases to"));
+    assertTrue(
+        refusals(at.draws("sue", before, 4, "1")).get(0).startsWith("There are no cases to"));
     SamplingFrame other = new SamplingFrame(YEAR.from(), YEAR.to(), Optional.of("another kind"));
-    assertTrue(refused(at.draws("sue", other, 4, "1")).get(0).contains("of type “another kind”"));
+    assertTrue(refusals(at.draws("sue", other, 4, "1")).get(0).contains("of type “another kind”"));
     SamplingFrame backwards = new SamplingFrame(TODAY, TODAY.minusDays(1), Optional.empty());
-    assertEquals(1, refused(at.draws("sue", backwards, 4, "1")).size());
-    assertEquals(1, refused(at.draws("sue", YEAR, -1, "1")).size());
+    assertEquals(1, refusals(at.draws("sue", backwards, 4, "1")).size());
+    assertEquals(1, refusals(at.draws("sue", YEAR, -1, "1")).size());
     assertEquals(List.of(), at.casework().scrutiny().samples(at.user("sue")).orElseThrow());
   }
 
@@ -476,14 +421,10 @@ class AuditSamplerTest {
     Fixture at = Fixture.staffed(db);
     at.refer(2);
     SampleView drawn = at.drawn(2, "1");
-    done(
-        at.casework()
-            .cases()
-            .execute(
-                at.user("sue"),
-                references(drawn).get(1),
-                new ScrutinyCommand.NoteScrutiny(Note.FINDING, "The letter is missing."),
-                CommandOptions.now()));
+    at.onCase(
+        "sue",
+        references(drawn).get(1),
+        new ScrutinyCommand.NoteScrutiny(Note.FINDING, "The letter is missing."));
     assertEquals(
         List.of(0, 1),
         at.sees("sue", drawn).cases().stream().map(SampleView.Drawn::notes).toList());

@@ -16,26 +16,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
+import org.candour.application.CaseworkFixture;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.ReviewCommand;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.body.MeetingMode;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -54,7 +51,7 @@ class CaseAccessEnforcementTest {
       List.of("manager", "second", "scrutineer", "director", "nurse", "officer", "clerk", "head");
 
   /** A partnership with its people, at a fixed time. */
-  private record Fixture(TestStore db, Instant now) {
+  private record Fixture(TestStore db, Instant now) implements CaseworkFixture {
     static Fixture staffed(TestStore db) {
       PanelFixture panel = new PanelFixture(db, TestStore.NOW);
       panel.holds("manager", "council");
@@ -72,19 +69,14 @@ class CaseAccessEnforcementTest {
       return new Fixture(db, now.plus(time));
     }
 
-    Casework casework() {
-      return new Casework(db.store(), db.cache(), () -> now);
-    }
-
-    TenantUser user(String person) {
-      return new TenantUser(db.here(), new PersonId(person));
+    @Override
+    public Casework casework() {
+      return db.casework(() -> now);
     }
 
     /** Refers a case as the police. */
     String refer() {
-      ReferralCommand.Refer referral = PanelFixture.referral("police");
-      return done(casework().cases().refer(user("officer"), referral, CommandOptions.now()))
-          .reference();
+      return refer("officer", PanelFixture.referral("police"));
     }
 
     boolean hasAccess(String person, String reference) {
@@ -104,9 +96,7 @@ class CaseAccessEnforcementTest {
     }
 
     List<JournalEvent> journal(String reference) {
-      return casework().cases().view(user("manager"), reference).orElseThrow().history().stream()
-          .map(e -> e.event())
-          .toList();
+      return view("manager", reference).history().stream().map(e -> e.event()).toList();
     }
 
     MeetingView call() {
@@ -122,14 +112,10 @@ class CaseAccessEnforcementTest {
           .meetings()
           .execute(user(person), "panel", meeting, command, CommandOptions.now());
     }
-
-    MeetingView meeting(String person, String meeting) {
-      return casework().meetings().view(user(person), "panel", meeting).orElseThrow();
-    }
   }
 
   private static AccessCommand.DeclareConflict conflict(String person) {
-    return new AccessCommand.DeclareConflict(new PersonId(person), "A relative.");
+    return Commands.conflict(person, "A relative.");
   }
 
   /** Asserts that the lists match the access check for every person and case. */
@@ -155,14 +141,7 @@ class CaseAccessEnforcementTest {
     Fixture at = Fixture.staffed(db);
     List<String> references = new ArrayList<>(List.of(at.refer(), at.refer(), at.refer()));
     assertListsMatchAccess(at, references);
-    done(
-        at.casework()
-            .cases()
-            .execute(
-                at.user("manager"),
-                references.get(0),
-                new AgencyCommand.NameAgencies("review-1", Set.of("icb", "schools")),
-                CommandOptions.now()));
+    at.onCase("manager", references.get(0), Commands.nameAgencies("icb", "schools"));
     assertListsMatchAccess(at, references);
     PersonId clerk = new PersonId("clerk");
     assertFalse(at.hasAccess("clerk", references.get(0)));
@@ -185,7 +164,7 @@ class CaseAccessEnforcementTest {
     assertListsMatchAccess(after, references);
     // they can be rebuilt from the journal alone
     for (String reference : references) {
-      String id = db.get(tx -> tx.cases().byReference(db.here(), reference)).orElseThrow().id();
+      String id = db.caseId(reference);
       CaseAccessProjection kept = db.get(tx -> tx.parties().of(db.here(), id));
       db.run(
           tx ->
@@ -202,11 +181,11 @@ class CaseAccessEnforcementTest {
   void unless_they_retain_legacy_agency_wide_access(TestStore db) {
     Fixture at = Fixture.staffed(db);
     String reference = at.refer();
-    CaseCommand named = new AgencyCommand.NameAgencies("review-1", Set.of("icb"));
-    done(at.casework().cases().execute(at.user("manager"), reference, named, CommandOptions.now()));
+    CaseCommand named = Commands.nameAgencies("icb");
+    at.onCase("manager", reference, named);
     assertFalse(at.hasAccess("clerk", reference));
     db.endAgencyWideAccess(at.now().plusSeconds(3600));
-    String id = db.get(tx -> tx.cases().byReference(db.here(), reference)).orElseThrow().id();
+    String id = db.caseId(reference);
     db.run(
         tx ->
             tx.parties()
@@ -228,10 +207,8 @@ class CaseAccessEnforcementTest {
           Optional.empty(), at.casework().cases().view(at.user("head"), asked, TestStore.NOW));
       assertEquals(List.of(), at.casework().auditTrail().entries(at.user("head"), asked));
       assertEquals(Optional.empty(), at.casework().access().view(at.user("head"), asked));
-      CaseCommand facts = new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true)));
-      assertEquals(
-          new Outcome.NotFound<CaseView>("case"),
-          at.casework().cases().execute(at.user("head"), asked, facts, CommandOptions.now()));
+      CaseCommand facts = Commands.recordFact("died", true);
+      assertEquals(new Outcome.NotFound<CaseView>("case"), at.attempt("head", asked, facts));
       assertEquals(
           new Outcome.NotFound<AccessService.AccessResult>("case"),
           at.executeAccessCommand("head", asked, conflict("head")));
@@ -367,7 +344,7 @@ class CaseAccessEnforcementTest {
     MeetingView meeting = at.call();
     String id = meeting.status().meeting();
     for (String reference : List.of(firstReference, two)) {
-      done(at.meets("manager", id, new AgendaCommand.ListItem(reference, "review-1", "what-next")));
+      done(at.meets("manager", id, Commands.listItem(reference)));
     }
     String first = at.meeting("manager", id).status().items().get(0).item();
     assertEquals(2, at.meeting("nurse", id).status().items().size());

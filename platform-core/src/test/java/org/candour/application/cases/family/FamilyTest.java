@@ -1,13 +1,14 @@
 package org.candour.application.cases.family;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.application.RequestedReturnsFixture.done;
+import static org.candour.application.PanelFixture.done;
 import static org.candour.application.cases.family.Families.details;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.Commands;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -41,7 +42,7 @@ class FamilyTest {
   private record Scenario(RequestedReturnsFixture fixture, TenantUser user, CaseView referred) {
     static Scenario on(TestStore db) {
       RequestedReturnsFixture fixture = RequestedReturnsFixture.referred(db);
-      TenantUser user = RequestedReturnsFixture.user(db, "ann");
+      TenantUser user = db.user("ann");
       Value yes = new Value.YesNo(true);
       ReferralCommand.Refer referral =
           new ReferralCommand.Refer(
@@ -192,10 +193,7 @@ class FamilyTest {
             .orElseThrow()
             .sequence();
 
-    CaseView after =
-        scenario.execute(
-            new ErasureCommand.Erase(
-                List.of(new ErasureCommand.Erase.Answer(place, "name")), "At their request."));
+    CaseView after = scenario.execute(Commands.erase(place, "name", "At their request."));
 
     assertThat(scenario.search(erased)).doesNotContain(reference);
     assertThat(scenario.search(kept)).contains(reference);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.Commands;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.SearchScenario;
 import org.candour.application.Siblings;
@@ -16,7 +17,6 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.records.copies.Copy;
@@ -140,7 +140,7 @@ class SiblingRecordsTest {
   @Test
   void lose_everything_about_the_first_subject_in_one_act(TestStore db) {
     open(db);
-    siblings.execute(new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(false))));
+    siblings.execute(Commands.recordFact("died", false));
     siblings.execute(
         new CorrectionCommand.Correct(4, "name", new Value.Text("Evie Rose Hartwell")));
     eraseAndKeep(Family.SUBJECT, "Oscar Hartwell", "Evie", "Rose", "Eve Hartwell", "2023-05-14");

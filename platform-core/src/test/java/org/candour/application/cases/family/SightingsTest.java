@@ -1,18 +1,18 @@
 package org.candour.application.cases.family;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.Siblings;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
@@ -38,7 +38,7 @@ class SightingsTest {
                 LocalDate.of(2026, 1, 1),
                 PathwayFixtures.withChronologyColumns(Map.of(Chronology.SEEN, "Seen"))),
             DecidedCase.referred(at));
-    siblings.execute(new AgencyCommand.NameAgencies("review-1", Set.of("council")));
+    siblings.execute(Commands.nameAgencies("council"));
     return siblings;
   }
 
@@ -85,14 +85,14 @@ class SightingsTest {
     Siblings siblings = asked(db);
 
     assertThat(send(siblings, "relative-9")).isInstanceOf(Outcome.Refused.class);
-    assertThat(CaseChronology.of(PanelFixture.done(send(siblings, Siblings.OSCAR))).headline())
+    assertThat(CaseChronology.of(done(send(siblings, Siblings.OSCAR))).headline())
         .isEqualTo("No agency recorded seeing Evie in the 13 weeks before the incident");
   }
 
   @Test
   void do_not_name_an_erased_further_subject_or_pass_to_the_other(TestStore db) {
     Siblings siblings = asked(db);
-    PanelFixture.done(send(siblings, Siblings.OSCAR));
+    done(send(siblings, Siblings.OSCAR));
 
     siblings.erase(Siblings.OSCAR);
 
@@ -103,7 +103,7 @@ class SightingsTest {
   @Test
   void do_not_name_an_erased_first_subject_or_pass_to_the_other(TestStore db) {
     Siblings siblings = asked(db);
-    PanelFixture.done(send(siblings, Siblings.OSCAR));
+    done(send(siblings, Siblings.OSCAR));
 
     siblings.erase("subject");
 

@@ -2,6 +2,7 @@ package org.candour.application.cases.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.persistence.TestStore.FILES;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -27,10 +28,10 @@ import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.apache.pdfbox.pdmodel.encryption.AccessPermission;
 import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.PendingWorkRepository;
@@ -40,7 +41,6 @@ import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
 import org.candour.document.read.text.SampleFiles;
 import org.candour.document.worker.ReadAttempts;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -54,8 +54,6 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("A file that is attached")
 class AttachedFilesTest {
-  private static final FileStorageConfig VAULT =
-      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
   private static final Optional<ReviewStepKey> RETURNS =
       Optional.of(new ReviewStepKey("review-1", "returns"));
 
@@ -65,7 +63,7 @@ class AttachedFilesTest {
       PanelFixture panel = PanelFixture.appointed(db);
       panel.holds("scrutineer", "council");
       panel.holds("head", "schools");
-      return new Fixture(panel, DecidedCase.referred(panel), VAULT);
+      return new Fixture(panel, DecidedCase.referred(panel), FILES);
     }
 
     Fixture withStorage(FileStorageConfig other) {
@@ -108,11 +106,9 @@ class AttachedFilesTest {
     }
 
     private long count(Sql sql, String table) {
-      return sql.query(
-              "select count(*) from " + table + " where partnership = ?",
-              row -> row.getLong(1),
-              List.of(panel.db().here().value()))
-          .get(0);
+      return sql.number(
+          "select count(*) from " + table + " where partnership = ?",
+          List.of(panel.db().here().value()));
     }
 
     VerificationReport checked() {
@@ -152,8 +148,7 @@ class AttachedFilesTest {
       assertArrayEquals(pdf, ground.content("inspector", ground.theCase(), file.id()));
       assertEquals(ByteString.of(pdf).sha256().hex(), file.hash());
       ByteString kept =
-          db.get(tx -> tx.repository(FileRepository.class).chunk(db.here(), file.id(), 0))
-              .orElseThrow();
+          db.repository(FileRepository.class).chunk(db.here(), file.id(), 0).orElseThrow();
       assertTrue(!new String(kept.array(), StandardCharsets.ISO_8859_1).contains("%PDF"));
     }
     assertTrue(ground.checked().isIntact(), () -> ground.checked().lines().toString());
@@ -199,19 +194,10 @@ class AttachedFilesTest {
         new AttachmentTarget.InCase(ground.reference(), RETURNS, Optional.of("police"));
     FileView file = done(ground.attach("manager", police, sent("wrong.pdf", pdf(99))));
     PanelFixture panel = ground.panel();
-    panel.onCase(
-        "manager",
-        ground.reference(),
-        new CorrectionCommand.Correct(file.sequence(), "withdrawn", new Value.YesNo(true)));
+    panel.onCase("manager", ground.reference(), Commands.withdraw(file.sequence()));
     for (String person : List.of("manager", "scrutineer", "officer", "nurse")) {
       boolean named =
-          panel
-              .casework()
-              .cases()
-              .view(panel.user(person), ground.reference())
-              .orElseThrow()
-              .history()
-              .stream()
+          panel.view(person, ground.reference()).history().stream()
               .flatMap(entry -> entry.event().answers().values().stream())
               .anyMatch(value -> value.open().displayText().contains("wrong.pdf"));
       assertEquals(!person.equals("nurse"), named, person);
@@ -247,8 +233,7 @@ class AttachedFilesTest {
         Optional.empty(),
         ground.files().open(ground.panel().user("manager"), ground.theCase(), second.id()));
     assertEquals(
-        Optional.empty(),
-        db.get(tx -> tx.repository(FileRepository.class).chunk(db.here(), second.id(), 0)));
+        Optional.empty(), db.repository(FileRepository.class).chunk(db.here(), second.id(), 0));
     assertTrue(ground.checked().isIntact());
     assertTrue(
         ground
@@ -265,7 +250,7 @@ class AttachedFilesTest {
     Fixture ground = Fixture.on(db);
     Fixture small =
         ground.withStorage(
-            new FileStorageConfig(VAULT.keys(), Optional.empty(), Optional.empty(), 1_048_576));
+            new FileStorageConfig(FILES.keys(), Optional.empty(), Optional.empty(), 1_048_576));
     byte[] broken = new byte[300_000];
     System.arraycopy(pdf(300_000), 0, broken, 0, 299_000);
     assertEquals(
@@ -368,7 +353,7 @@ class AttachedFilesTest {
     gone.close();
     FileStorageConfig away =
         new FileStorageConfig(
-            VAULT.keys(),
+            FILES.keys(),
             Optional.empty(),
             Optional.of(gone.scanner()),
             FileStorageConfig.DEFAULT_MAX_SIZE);
@@ -381,7 +366,7 @@ class AttachedFilesTest {
     try (FakeClamAvServer server = new FakeClamAvServer()) {
       FileStorageConfig fileStorageConfig =
           new FileStorageConfig(
-              VAULT.keys(),
+              FILES.keys(),
               Optional.empty(),
               Optional.of(server.scanner()),
               FileStorageConfig.DEFAULT_MAX_SIZE);
@@ -403,7 +388,7 @@ class AttachedFilesTest {
   void to_a_meeting_is_for_the_members_who_see_the_whole_agenda(TestStore db) throws IOException {
     DecidedCase decided = DecidedCase.on(db);
     decided.at().holds("head", "schools");
-    Fixture ground = new Fixture(decided.at(), decided.reference(), VAULT);
+    Fixture ground = new Fixture(decided.at(), decided.reference(), FILES);
     AttachmentTarget meeting = new AttachmentTarget.AtMeeting("panel", decided.meeting());
     FileView file = done(ground.attach("inspector", meeting, sent("minutes.pdf", pdf(99))));
     assertArrayEquals(pdf(99), ground.content("nurse", meeting, file.id()));
@@ -445,7 +430,7 @@ class AttachedFilesTest {
 
   private static Casework casework(Fixture ground) {
     return new Casework(
-        ground.panel().db().store(), ground.panel().db().cache(), ground.panel()::now, VAULT);
+        ground.panel().db().store(), ground.panel().db().cache(), ground.panel()::now, FILES);
   }
 
   private static IncomingFile note() {
@@ -518,31 +503,26 @@ class AttachedFilesTest {
   private static void indexAsEarlierRelease(TestStore db, FileView file, String word)
       throws GeneralSecurityException {
     ByteString key =
-        db.store()
-            .inTransactionWithRetry(
-                tx -> tx.repository(FileRepository.class).find(db.here(), file.id()))
+        db.repository(FileRepository.class)
+            .find(db.here(), file.id())
             .flatMap(FileRow::key)
             .orElseThrow();
     byte[] text =
-        FileCipher.of(file.id(), key, VAULT.keys().of(db.here()))
+        FileCipher.of(file.id(), key, FILES.keys().of(db.here()))
             .encryptText((" " + word).getBytes(StandardCharsets.UTF_8))
             .array();
-    db.withSql(
-        sql ->
-            sql.update(
-                "insert into file_text (partnership, file, words, content) values (?, ?, ?, ?)"
-                    + " on duplicate key update words = values(words), content = values(content)",
-                db.here().value(),
-                file.id(),
-                text,
-                text));
+    db.update(
+        "insert into file_text (partnership, file, words, content) values (?, ?, ?, ?)"
+            + " on duplicate key update words = values(words), content = values(content)",
+        db.here().value(),
+        file.id(),
+        text,
+        text);
   }
 
   private static boolean needsJob(TestStore db) {
-    return !db.store()
-        .inTransactionWithRetry(
-            tx ->
-                tx.repository(PendingWorkRepository.class).withFilesToMaintain(List.of(db.here())))
+    return !db.repository(PendingWorkRepository.class)
+        .withFilesToMaintain(List.of(db.here()))
         .isEmpty();
   }
 
@@ -551,15 +531,14 @@ class AttachedFilesTest {
       throws GeneralSecurityException {
     Fixture ground = Fixture.on(db);
     FileView file = done(ground.attach("manager", ground.theCase(), note()));
-    AttachmentIndexer indexer = new AttachmentIndexer(db.here(), db.store(), VAULT);
-    db.withSql(sql -> sql.update("delete from file_text where partnership = ?", db.here().value()));
+    AttachmentIndexer indexer = new AttachmentIndexer(db.here(), db.store(), FILES);
+    db.update("delete from file_text where partnership = ?", db.here().value());
     indexer.indexUnread(10);
     assertThat(search(ground, "manager", "oquillfeather")).containsExactly(ground.reference());
 
     for (boolean overwrites : List.of(true, false)) {
       if (!overwrites) {
-        db.withSql(
-            sql -> sql.update("delete from file_text where partnership = ?", db.here().value()));
+        db.update("delete from file_text where partnership = ?", db.here().value());
       }
       indexAsEarlierRelease(db, file, "marigold");
       assertThat(search(ground, "manager", "marigold")).containsExactly(ground.reference());
@@ -579,10 +558,9 @@ class AttachedFilesTest {
       throws GeneralSecurityException {
     Fixture ground = Fixture.on(db);
     FileView file = done(ground.attach("manager", ground.theCase(), note()));
-    AttachmentIndexer indexer = new AttachmentIndexer(db.here(), db.store(), VAULT);
+    AttachmentIndexer indexer = new AttachmentIndexer(db.here(), db.store(), FILES);
     indexAsEarlierRelease(db, file, "marigold");
-    db.withSql(
-        sql -> sql.update("delete from file_piece where partnership = ?", db.here().value()));
+    db.update("delete from file_piece where partnership = ?", db.here().value());
 
     indexer.indexUnread(10);
     assertThat(needsJob(db)).as("its store may come back").isTrue();
@@ -598,11 +576,11 @@ class AttachedFilesTest {
       throws IOException {
     Fixture ground = Fixture.on(db);
     FileView file = done(ground.attach("manager", ground.theCase(), note()));
-    db.withSql(sql -> sql.update("delete from file_text where partnership = ?", db.here().value()));
+    db.update("delete from file_text where partnership = ?", db.here().value());
     ReadAttempts attempts = new StoredReadAttempts(db.store(), db.here(), file.id());
     assertThat(List.of(attempts.begin(), attempts.begin(), attempts.begin())).containsOnly(true);
 
-    new AttachmentIndexer(db.here(), db.store(), VAULT).indexUnread(10);
+    new AttachmentIndexer(db.here(), db.store(), FILES).indexUnread(10);
 
     assertThat(search(ground, "manager", "oquillfeather")).isEmpty();
     assertThat(storedTexts(db)).as("so the job does not return to it").isNotEmpty();
@@ -627,7 +605,7 @@ class AttachedFilesTest {
                 + SampleFiles.paragraph("A fall, and good care in practice."));
     FileView file = done(ground.attach("manager", ground.theCase(), sent("report.docx", report)));
     FileView unreadable = done(ground.attach("manager", ground.theCase(), sent("a.pdf", pdf(99))));
-    AttachmentSearch texts = new AttachmentSearch(db.store(), Optional.of(VAULT.keys()));
+    AttachmentSearch texts = new AttachmentSearch(db.store(), Optional.of(FILES.keys()));
     List<String> headings = List.of("What happened", "Good practice");
     assertThat(texts.missingFrom(db.here(), file.id(), headings))
         .contains(List.of("Good practice"));

@@ -1,5 +1,6 @@
 package org.candour.application.cases.letters;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -12,7 +13,6 @@ import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.ReportFixture;
@@ -32,11 +32,9 @@ class LettersTest {
 
   /** The panel has decided, and the national panel must be notified of such reviews. */
   private static Casework casework(PanelFixture at) {
-    return new Casework(
-        at.db().store(),
-        at.db()
-            .cache(Northshire.notifying("notice", new Owner.Outside("The National Panel", true))),
-        at::now);
+    return at.db()
+        .casework(
+            Northshire.notifying("notice", new Owner.Outside("The National Panel", true)), at::now);
   }
 
   private static DecidedCase decided(TestStore db) {
@@ -143,11 +141,7 @@ class LettersTest {
   @Test
   void asks_an_agency_for_its_return_before_the_request_is_recorded(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
-    ReferralCommand.Refer referral = PanelFixture.referral("police");
-    String reference =
-        PanelFixture.done(
-                at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
-            .reference();
+    String reference = at.refer("officer", PanelFixture.referral("police"));
 
     GeneratedPaper letter =
         at.casework()
@@ -165,8 +159,7 @@ class LettersTest {
     assertEquals(Optional.empty(), letter(decidedCase, "head", LetterKind.REFERRER, ""));
     assertEquals(Optional.empty(), letter(decidedCase, "manager", LetterKind.AGENCY, "schools"));
     letter(decidedCase, "nurse", LetterKind.REFERRER, "");
-    String id =
-        db.get(tx -> tx.cases().byReference(db.here(), decidedCase.reference())).orElseThrow().id();
+    String id = db.caseId(decidedCase.reference());
     assertTrue(
         db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
             .anyMatch(

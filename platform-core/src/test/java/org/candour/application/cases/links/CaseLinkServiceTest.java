@@ -19,10 +19,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.SearchScenario;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CaseLinkCommand;
@@ -33,18 +33,14 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CaseLinkEvent.Relation;
-import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.candour.proof.SigningKey;
@@ -114,16 +110,8 @@ class CaseLinkServiceTest {
     assertThat(refusal(link(at, first, first))).contains("reference of this case");
     assertThat(refusal(link(at, first, "XX-2026-0001"))).contains("do not have access");
     CorrectionCommand.Correct withdrawal =
-        new CorrectionCommand.Correct(
-            entries(at, "manager", first).get(0).sequence(),
-            CorrectionEvent.Corrected.WITHDRAWN,
-            new Value.YesNo(true));
-    assertThat(
-            refusal(
-                at.casework()
-                    .cases()
-                    .execute(at.user("manager"), first, withdrawal, CommandOptions.now())))
-        .contains("cannot be corrected");
+        Commands.withdraw(entries(at, "manager", first).get(0).sequence());
+    assertThat(refusal(at.attempt("manager", first, withdrawal))).contains("cannot be corrected");
 
     done(execute(at, "manager", second, new UnlinkCase(first)));
     assertThat(linked(at, "manager", first)).isEmpty();
@@ -146,11 +134,8 @@ class CaseLinkServiceTest {
         .contains("Only the business unit");
 
     for (String person : List.of("director", "deputy")) {
-      AccessCommand conflict = new AccessCommand.DeclareConflict(new PersonId(person), "A cousin.");
-      done(
-          at.casework()
-              .access()
-              .execute(at.user("manager"), alsoAsked, conflict, CommandOptions.now()));
+      AccessCommand conflict = Commands.conflict(person, "A cousin.");
+      at.changeAccess("manager", alsoAsked, conflict);
       assertThat(entries(at, person, first)).isEmpty();
       assertThat(linked(at, person, first)).isEmpty();
     }
@@ -194,8 +179,7 @@ class CaseLinkServiceTest {
         new TreeHeadSigner(
             db.store(), SigningKey.generate(), new TreeHeadDirectory(folder), at::now);
     CaseExportService exports =
-        new CaseExportService(
-            db.store(), new ReferenceDataCache(new StubPolicyTextService()), at::now, signer);
+        new CaseExportService(db.store(), TestStore.newCache(), at::now, signer);
     String secondId = read(at, "manager", second).view().id();
 
     for (TenantUser reader : List.of(scenario.manager(), scenario.conflictedColleague(second))) {

@@ -1,6 +1,7 @@
 package org.candour.application.cases.notes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.common.command.AccessCommand;
@@ -21,8 +23,6 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.store.AppointmentRow;
-import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailItem;
 import org.candour.application.messaging.mail.MailOutbox;
@@ -41,15 +41,11 @@ class NoteServiceTest {
   private static final LocalDate TUESDAY = LocalDate.of(2026, 1, 20);
 
   private static Casework casework(TestStore db, Instant when) {
-    return new Casework(db.store(), db.cache(), () -> when);
+    return db.casework(() -> when);
   }
 
   private static List<String> texts(RequestedReturnsFixture at, String person) {
-    return at
-        .casework()
-        .notes()
-        .list(RequestedReturnsFixture.user(at.db(), person), at.reference())
-        .stream()
+    return at.casework().notes().list(at.db().user(person), at.reference()).stream()
         .flatMap(List::stream)
         .map(PrivateNote::text)
         .toList();
@@ -59,13 +55,13 @@ class NoteServiceTest {
       RequestedReturnsFixture at, String person) {
     return at.casework()
         .overview()
-        .history(RequestedReturnsFixture.user(at.db(), person), at.reference())
+        .history(at.db().user(person), at.reference())
         .map(CaseOverviewService.CaseHistory::notes);
   }
 
   private static boolean saves(
       RequestedReturnsFixture at, String id, String text, Optional<LocalDate> by, boolean done) {
-    TenantUser ann = RequestedReturnsFixture.user(at.db(), "ann");
+    TenantUser ann = at.db().user("ann");
     return at.casework().notes().save(ann, at.reference(), id, text, by, done).isPresent();
   }
 
@@ -79,7 +75,7 @@ class NoteServiceTest {
     assertEquals(List.of(), texts(at, "ben"));
     assertThat(besideHistory(at, "ann").orElseThrow()).hasSize(2);
     assertThat(besideHistory(at, "ben").orElseThrow()).isEmpty();
-    assertEquals(List.of(), at.casework().notes().tasks(RequestedReturnsFixture.user(db, "ben")));
+    assertEquals(List.of(), at.casework().notes().tasks(db.user("ben")));
     assertEquals(entries, at.seen().history().size());
     assertTrue(saves(at, "b", "", Optional.empty(), false));
     assertEquals(List.of("Ring the school."), texts(at, "ann"));
@@ -90,7 +86,7 @@ class NoteServiceTest {
   void are_on_the_list_of_work_until_they_are_done_and_in_no_spreadsheet(TestStore db)
       throws IOException {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
-    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
+    TenantUser ann = db.user("ann");
     saves(at, "a", "Later.", Optional.of(TUESDAY.plusDays(1)), false);
     saves(at, "b", "First.", Optional.of(TUESDAY), false);
     saves(at, "c", "No task.", Optional.empty(), false);
@@ -115,8 +111,8 @@ class NoteServiceTest {
   void are_hidden_once_the_author_loses_access_to_the_case(TestStore db) {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     saves(at, "a", "Ring the school.", Optional.of(TUESDAY), false);
-    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
-    RequestedReturnsFixture.done(
+    TenantUser ann = db.user("ann");
+    done(
         at.casework()
             .access()
             .execute(
@@ -133,11 +129,7 @@ class NoteServiceTest {
   void trigger_a_reminder_two_working_days_before_without_their_text(TestStore db) {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     PersonId ann = new PersonId("ann");
-    db.run(
-        tx ->
-            tx.appointments()
-                .upsertPerson(
-                    db.here(), new PersonRow(ann, "Ann", Optional.of("ann@example.org"))));
+    db.savePerson(new PersonRow(ann, "Ann", Optional.of("ann@example.org")));
     saves(at, "a", "Ring the school.", Optional.of(TUESDAY), false);
     assertEquals(List.of(), reminders(db, Instant.parse("2026-01-15T09:00:00Z")));
     assertEquals(
@@ -170,11 +162,10 @@ class NoteServiceTest {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     saves(at, "a", "Ring the school about the fall.", Optional.empty(), false);
     saves(at, "b", "They said: A fall.", Optional.empty(), false);
-    RequestedReturnsFixture.done(
+    done(
         at.does(
             "ben",
-            new ErasureCommand.Erase(
-                List.of(new ErasureCommand.Erase.Answer(3, "summary")), "The family asked for it."),
+            Commands.erase(3, "summary", "The family asked for it."),
             CommandOptions.now().withVersionTag(at.seen().tag())));
     assertThat(texts(at, "ann"))
         .containsExactlyInAnyOrder(
@@ -182,14 +173,11 @@ class NoteServiceTest {
 
     ErasureCommand.EraseItems all =
         new ErasureCommand.EraseItems(Set.of("private-notes"), "The family asked.");
-    RequestedReturnsFixture.done(
+    done(
         at.casework()
             .erasure()
             .erase(
-                RequestedReturnsFixture.user(db, "ben"),
-                new ErasureScope.Case(at.reference()),
-                all,
-                CommandOptions.now()));
+                db.user("ben"), new ErasureScope.Case(at.reference()), all, CommandOptions.now()));
     assertThat(texts(at, "ann")).containsExactly(Redactor.MARKER, Redactor.MARKER);
   }
 
@@ -197,22 +185,9 @@ class NoteServiceTest {
   void are_deleted_a_week_after_their_author_has_left(TestStore db) {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     saves(at, "a", "Ring the school.", Optional.empty(), false);
-    AppointmentRow held = db.get(tx -> tx.appointments().of(db.here(), new PersonId("ann"))).get(0);
+
     LocalDate last = LocalDate.of(2026, 1, 14);
-    db.run(
-        tx ->
-            tx.appointments()
-                .change(
-                    db.here(),
-                    AppointmentRowFixture.of(
-                        held.id(),
-                        held.person(),
-                        held.agency(),
-                        held.kind(),
-                        held.body(),
-                        held.holding(),
-                        held.from(),
-                        Optional.of(last))));
+    db.endAppointments("ann", last);
     assertEquals(0, purge(db, last.plusDays(7)));
     assertEquals(1, purge(db, last.plusDays(8)));
   }

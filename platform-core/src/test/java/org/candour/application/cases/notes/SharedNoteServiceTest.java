@@ -1,10 +1,11 @@
 package org.candour.application.cases.notes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.util.List;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
-import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.application.common.command.CommandOptions;
@@ -12,7 +13,6 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -35,9 +35,7 @@ class SharedNoteServiceTest {
   }
 
   private static List<String> notes(DecidedCase on, String person) {
-    return SharedNote.in(
-            on.at().casework().cases().view(on.at().user(person), on.reference()).orElseThrow())
-        .stream()
+    return SharedNote.in(on.at().view(person, on.reference())).stream()
         .map(SharedNote::text)
         .toList();
   }
@@ -45,8 +43,8 @@ class SharedNoteServiceTest {
   @Test
   void is_for_full_readers_and_not_for_an_agency_that_was_only_asked(TestStore db) {
     DecidedCase on = DecidedCase.on(db);
-    PanelFixture.done(add(on, "manager", "The coroner rang."));
-    PanelFixture.done(add(on, "nurse", "Records are secured."));
+    done(add(on, "manager", "The coroner rang."));
+    done(add(on, "nurse", "Records are secured."));
 
     assertThat(notes(on, "director")).containsExactly("Records are secured.", "The coroner rang.");
     assertThat(notes(on, "officer")).isEmpty();
@@ -57,8 +55,7 @@ class SharedNoteServiceTest {
   void needs_text_and_can_be_corrected_and_withdrawn(TestStore db) {
     DecidedCase on = DecidedCase.on(db);
     assertThat(add(on, "manager", " ")).isInstanceOf(Outcome.Refused.class);
-    long sequence =
-        SharedNote.in(PanelFixture.done(add(on, "nurse", "Monday."))).get(0).entry().sequence();
+    long sequence = SharedNote.in(done(add(on, "nurse", "Monday."))).get(0).entry().sequence();
 
     on.at()
         .onCase(
@@ -68,12 +65,7 @@ class SharedNoteServiceTest {
                 sequence, NoteEvent.CaseNoteAdded.TEXT, new Value.Text("Tuesday.")));
     assertThat(notes(on, "manager")).containsExactly("Tuesday.");
 
-    on.at()
-        .onCase(
-            "manager",
-            on.reference(),
-            new CorrectionCommand.Correct(
-                sequence, CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)));
+    on.at().onCase("manager", on.reference(), Commands.withdraw(sequence));
     assertThat(notes(on, "manager")).isEmpty();
   }
 }

@@ -41,7 +41,7 @@ class CaseOverviewServiceTest {
     String reference = DecidedCase.referred(at);
     Casework node = at.newNode();
     assertThat(isIntact(node, at, reference)).isTrue();
-    String id = db.get(tx -> tx.cases().byReference(db.here(), reference)).orElseThrow().id();
+    String id = db.caseId(reference);
 
     AuditTrailFixture.tamper(
         db,

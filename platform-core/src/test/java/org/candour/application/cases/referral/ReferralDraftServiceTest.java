@@ -2,6 +2,7 @@ package org.candour.application.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.persistence.TestStore.FILES;
 
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -12,35 +13,27 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
-import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileMaintenanceService;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.files.ReferralFileStore;
-import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.crypto.Secret;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.referral.ReferralDraftRepository;
 import org.candour.application.common.store.referral.ReferralDraftRow;
+import org.candour.application.messaging.mail.MailItem;
 import org.candour.application.messaging.mail.MailOutbox;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.pathway.Referrer;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -53,8 +46,6 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A referral's draft")
 class ReferralDraftServiceTest {
   private static final Map<String, List<String>> TYPED = Map.of("summary", List.of("Elsie fell."));
-  private static final FileStorageConfig STORAGE =
-      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
 
   /** A partnership whose form is on, and a visitor who has typed in draft "a". */
   private static final class Desk {
@@ -69,38 +60,28 @@ class ReferralDraftServiceTest {
     Desk(TestStore db) {
       this.db = db;
       panel = new PanelFixture(db, now);
-      var cache = new ReferenceDataCache(new StubPolicyTextService());
+      var cache = TestStore.newCache();
       var mo = new PersonId("manager");
-      new InitialAppointmentService(db.store(), cache, () -> now)
-          .appoint(
-              db.here(),
-              List.of(
-                  new InitialAppointmentService.First(
-                      "Mo",
-                      new AppointmentCommand.Appoint(
-                          mo,
-                          "council",
-                          new HoldsPost("manager"),
-                          LocalDate.of(2026, 1, 1),
-                          Optional.empty(),
-                          Map.of()))));
+      db.appointFirst(
+          cache,
+          () -> now,
+          "Mo",
+          Commands.appoint(mo, "council", new HoldsPost("manager"), LocalDate.of(2026, 1, 1)));
       var casework = new Casework(db.store(), cache, () -> now);
       for (PeopleCommand command :
           List.<PeopleCommand>of(
               new PersonCommand.NamePerson(mo, "Mo", Optional.of("mo@example.org")),
               new PersonCommand.NamePerson(new PersonId("pc"), "Pat"),
-              new AppointmentCommand.Appoint(
+              Commands.appoint(
                   new PersonId("pc"),
                   "police",
                   new WorksFor("police"),
-                  LocalDate.of(2026, 1, 1),
-                  Optional.empty(),
-                  Map.of()))) {
+                  LocalDate.of(2026, 1, 1)))) {
         done(casework.people().execute(panel.user("manager"), command, CommandOptions.now()));
       }
       done(casework.referralInbox().turn(panel.user("manager"), true, CommandOptions.now()));
-      form = new PublicReferralService(db.store(), cache, () -> now, STORAGE);
-      drafts = new ReferralDraftService(casework.cases(), form, STORAGE);
+      form = new PublicReferralService(db.store(), cache, () -> now, FILES);
+      drafts = new ReferralDraftService(casework.cases(), form, FILES);
       outbox = new MailOutbox(db.store(), cache, () -> now);
       jo = new DraftOwner.Visitor(db.here(), Secret.generate());
       done(drafts.save(jo, "a", "rapid", fields -> TYPED));
@@ -116,7 +97,7 @@ class ReferralDraftServiceTest {
 
     void waitHours(int hours) {
       now = now.plus(Duration.ofHours(hours));
-      new FileMaintenanceService(db.store(), STORAGE, () -> now)
+      new FileMaintenanceService(db.store(), FILES, () -> now)
           .run("node", Duration.ZERO, (all, visit) -> visit.accept(db.here()));
       drafts.purgeExpired(db.here());
     }
@@ -124,19 +105,17 @@ class ReferralDraftServiceTest {
     List<String> stored(String columnFromTable) {
       return db.withSql(
           sql ->
-              sql.query(
+              sql.strings(
                   "select " + columnFromTable + " where partnership = ?",
-                  row -> row.getString(1),
                   List.of(db.here().value())));
     }
 
     List<String> warnings() {
-      List<String> subjects = new ArrayList<>();
-      for (var next = outbox.next(db.here()); next.isPresent(); next = outbox.next(db.here())) {
-        outbox.markSent(next.get());
-        next.get().items().forEach(item -> subjects.add(item.subject()));
-      }
-      return subjects.stream().filter(subject -> subject.contains("referral form")).toList();
+      return db.deliver(outbox).stream()
+          .flatMap(mail -> mail.items().stream())
+          .map(MailItem::subject)
+          .filter(subject -> subject.contains("referral form"))
+          .toList();
     }
 
     /** Stores a stranger's draft that counts for many. */
@@ -162,22 +141,6 @@ class ReferralDraftServiceTest {
 
   private static IncomingFile file(String name) {
     return new IncomingFile(name, new ByteArrayInputStream(name.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private static ReferralCommand.Refer referral(String summary) {
-    return new ReferralCommand.Refer(
-        "rapid",
-        "police",
-        Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-        Map.of(
-            "summary",
-            new Value.Text(summary),
-            Referrer.NAME,
-            new Value.Text("Jo Penn"),
-            Referrer.EMAIL,
-            new Value.Text("penn@example.org"),
-            Referrer.TELEPHONE,
-            new Value.Text("01632 960 555")));
   }
 
   @Test
@@ -227,9 +190,10 @@ class ReferralDraftServiceTest {
     ReferralDraft draft = desk.drafts.find(desk.jo, "a").orElseThrow();
     assertThat(draft.fields()).isEqualTo(TYPED);
     done(desk.drafts.removeFile(desk.jo, "a", draft.files().get(1).stored().id()));
-    ReferralReceipt receipt = done(desk.drafts.send(desk.jo, "a", referral("A fall.")));
+    ReferralReceipt receipt =
+        done(desk.drafts.send(desk.jo, "a", Commands.referPublicly("A fall.")));
     assertThat(receipt.files()).containsExactly("Maps.txt");
-    assertThat(done(desk.drafts.send(desk.jo, "a", referral("Changed."))))
+    assertThat(done(desk.drafts.send(desk.jo, "a", Commands.referPublicly("Changed."))))
         .isEqualTo(receipt.repeated());
     ReferralDraft sent = desk.drafts.find(desk.jo, "a").orElseThrow();
     assertThat(sent.receipt()).contains(receipt);
@@ -249,7 +213,8 @@ class ReferralDraftServiceTest {
     assertThat(desk.drafts.unsent(pat)).hasSize(1);
     for (int click = 0; click < 2; click++) {
       assertThat(
-              done(desk.drafts.send(pat, "a", referral("A fall."), List.of(), CommandOptions.now()))
+              done(desk.drafts.send(
+                      pat, "a", Commands.referPublicly("A fall."), List.of(), CommandOptions.now()))
                   .files())
           .hasSize(2);
     }
@@ -269,7 +234,7 @@ class ReferralDraftServiceTest {
     desk.waitHours(2);
     done(desk.upload(desk.jo, "b", file("New.txt")));
     assertThat(desk.drafts.find(desk.jo, "a").orElseThrow().fields()).isEqualTo(TYPED);
-    assertThat(desk.drafts.send(desk.jo, "a", referral("A fall.")).toString())
+    assertThat(desk.drafts.send(desk.jo, "a", Commands.referPublicly("A fall.")).toString())
         .contains("no longer have “Old.txt”");
   }
 
@@ -286,7 +251,7 @@ class ReferralDraftServiceTest {
     done(desk.type(desk.jo, "a"));
     desk.waitHours(1);
     done(desk.type(desk.jo, "d"));
-    done(desk.drafts.send(desk.jo, "a", referral("A fall.")));
+    done(desk.drafts.send(desk.jo, "a", Commands.referPublicly("A fall.")));
   }
 
   @Test
@@ -297,10 +262,12 @@ class ReferralDraftServiceTest {
       if (number == ReferralIntake.MAX_WAITING) {
         assertThat(desk.warnings()).singleElement().asString().contains("may soon close");
       }
-      done(desk.form.send(db.here().value(), referral("Fall " + number), Optional::empty));
+      done(
+          desk.form.send(
+              db.here().value(), Commands.referPublicly("Fall " + number), Optional::empty));
     }
     assertThat(desk.warnings()).singleElement().asString().contains("has closed");
-    assertThat(desk.drafts.send(desk.jo, "a", referral("A fall.")))
+    assertThat(desk.drafts.send(desk.jo, "a", Commands.referPublicly("A fall.")))
         .isInstanceOf(Outcome.Refused.class);
     assertThat(desk.drafts.unsent(desk.jo)).hasSize(1);
   }

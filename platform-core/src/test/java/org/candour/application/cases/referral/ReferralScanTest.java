@@ -8,10 +8,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.files.ClamAvClient;
 import org.candour.application.cases.files.FakeClamAvServer;
 import org.candour.application.cases.files.FileKeys;
@@ -19,17 +18,11 @@ import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.files.ReferralFileStore;
-import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.domain.body.appointment.HoldsPost;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.pathway.Referrer;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -47,28 +40,11 @@ class ReferralScanTest {
             Optional.empty(),
             Optional.of(scanner),
             1_000);
-    var referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "police",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of(
-                "summary",
-                new Value.Text("A fall."),
-                Referrer.NAME,
-                new Value.Text("Jo Penn"),
-                Referrer.EMAIL,
-                new Value.Text("jo@example.org"),
-                Referrer.TELEPHONE,
-                new Value.Text("01632 960 555")));
+    var referral = Commands.referPublicly("A fall.");
     var file =
         new IncomingFile(
             "Note.txt", new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
-    return new PublicReferralService(
-            db.store(),
-            new ReferenceDataCache(new StubPolicyTextService()),
-            () -> TestStore.NOW,
-            storage)
+    return new PublicReferralService(db.store(), TestStore.newCache(), () -> TestStore.NOW, storage)
         .send(db.here().value(), referral, ReferralFileStore.Uploads.of(List.of(file)));
   }
 
@@ -77,16 +53,9 @@ class ReferralScanTest {
       throws IOException {
     PanelFixture panel = new PanelFixture(db, TestStore.NOW);
     var manager =
-        new AppointmentCommand.Appoint(
-            new PersonId("manager"),
-            "council",
-            new HoldsPost("manager"),
-            LocalDate.of(2026, 1, 1),
-            Optional.empty(),
-            Map.of());
-    new InitialAppointmentService(
-            db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> TestStore.NOW)
-        .appoint(db.here(), List.of(new InitialAppointmentService.First("Mo", manager)));
+        Commands.appoint(
+            new PersonId("manager"), "council", new HoldsPost("manager"), LocalDate.of(2026, 1, 1));
+    db.appointFirst(TestStore.newCache(), () -> TestStore.NOW, "Mo", manager);
     ReferralInboxService inbox = panel.casework().referralInbox();
     done(inbox.turn(panel.user("manager"), true, CommandOptions.now()));
     ClamAvClient scanner;
@@ -100,8 +69,7 @@ class ReferralScanTest {
 
     FileView file = inbox.view(panel.user("manager"), reference).orElseThrow().files().get(0);
     assertThat(file.state()).isEqualTo(FileView.State.BEING_CHECKED);
-    List<FileRow> queued =
-        db.get(tx -> tx.repository(FileRepository.class).unscanned(db.here(), 5));
+    List<FileRow> queued = db.repository(FileRepository.class).unscanned(db.here(), 5);
     assertThat(queued).extracting(FileRow::id).containsExactly(file.id());
   }
 }

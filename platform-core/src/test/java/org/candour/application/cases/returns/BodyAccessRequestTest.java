@@ -1,5 +1,6 @@
 package org.candour.application.cases.returns;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,17 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.PanelFixture;
-import org.candour.application.RequestedReturnsFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.access.AccessView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.AppointmentRowFixture;
-import org.candour.application.common.store.PersonRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Owner;
@@ -51,51 +47,21 @@ class BodyAccessRequestTest {
         Map.of());
   }
 
-  private static void appoint(
-      TestStore db, String person, String agency, String kind, Optional<String> post) {
-    db.run(
-        tx -> {
-          tx.appointments().upsertPerson(db.here(), new PersonRow(new PersonId(person), person));
-          tx.appointments()
-              .appoint(
-                  db.here(),
-                  AppointmentRowFixture.of(
-                      TestStore.id(),
-                      new PersonId(person),
-                      agency,
-                      kind,
-                      Optional.empty(),
-                      post,
-                      LocalDate.of(2026, 1, 1),
-                      Optional.empty()));
-        });
-  }
-
   @Test
   void is_granted_when_the_last_required_member_agrees(TestStore db) {
-    appoint(db, "manager", "council", "post", Optional.of("manager"));
-    appoint(db, "director", "council", "post", Optional.of("director"));
-    appoint(db, "inspector", "police", "post", Optional.of("inspector"));
-    appoint(db, "nurse", "icb", "post", Optional.of("nurse"));
-    appoint(db, "clerk", "icb", "agency", Optional.empty());
+    PanelFixture.appointed(db).appoint("clerk", "icb", "agency", Optional.empty());
     Casework casework =
-        new Casework(
-            db.store(),
-            new ReferenceDataCache(new StubPolicyTextService(answeredByPanel())),
-            () -> TestStore.NOW);
+        new Casework(db.store(), TestStore.newCache(answeredByPanel()), () -> TestStore.NOW);
     TenantUser clerk = new TenantUser(db.here(), CLERK);
     ReferralCommand.Refer referral = PanelFixture.referral("council");
-    TenantUser manager = new TenantUser(db.here(), new PersonId("manager"));
+    TenantUser manager = db.user("manager");
     String reference =
-        RequestedReturnsFixture.done(
-                casework.cases().refer(manager, referral, CommandOptions.now()))
-            .reference();
-    RequestedReturnsFixture.done(
-        casework.access().requestAccess(clerk, reference, "A sibling.", CommandOptions.now()));
+        done(casework.cases().refer(manager, referral, CommandOptions.now())).reference();
+    done(casework.access().requestAccess(clerk, reference, "A sibling.", CommandOptions.now()));
 
     AccessCommand give = new AccessCommand.GiveAccess(CLERK, UNTIL);
     for (String member : List.of("director", "inspector", "nurse")) {
-      TenantUser user = new TenantUser(db.here(), new PersonId(member));
+      TenantUser user = db.user(member);
       AccessView seen = casework.access().view(user, reference).orElseThrow();
       assertEquals(Optional.of("the Review Panel"), seen.together());
       assertEquals(1, seen.waiting().size());
@@ -103,7 +69,7 @@ class BodyAccessRequestTest {
       assertInstanceOf(
           Outcome.Refused.class,
           casework.access().execute(user, reference, give, CommandOptions.now()));
-      RequestedReturnsFixture.done(
+      done(
           casework
               .access()
               .execute(

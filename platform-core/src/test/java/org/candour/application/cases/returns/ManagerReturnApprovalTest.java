@@ -1,6 +1,7 @@
 package org.candour.application.cases.returns;
 
 import static org.candour.application.PanelFixture.done;
+import static org.candour.application.PanelFixture.refusals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,22 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.application.Casework;
+import org.candour.application.CaseworkFixture;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReturnCommand;
-import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
 import org.candour.persistence.OnDatabase;
@@ -37,33 +32,28 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("An agency return that needs a manager's approval")
 class ManagerReturnApprovalTest {
-  private record Fixture(TestStore db, Casework casework, String reference) {
+  private record Fixture(TestStore db, Casework casework, String reference)
+      implements CaseworkFixture {
     static Fixture on(TestStore db) {
       PanelFixture panel = PanelFixture.appointed(db);
       panel.appoint("sergeant", "police", "agency", Optional.empty());
       Casework casework =
           new Casework(
-              db.store(),
-              new ReferenceDataCache(new StubPolicyTextService(Northshire.withReturnApproval())),
-              () -> TestStore.NOW);
-      ReferralCommand.Refer referral = PanelFixture.referral("police");
+              db.store(), TestStore.newCache(Northshire.withReturnApproval()), () -> TestStore.NOW);
       String reference =
-          done(casework.cases().refer(panel.user("officer"), referral, CommandOptions.now()))
+          done(casework
+                  .cases()
+                  .refer(
+                      panel.user("officer"), PanelFixture.referral("police"), CommandOptions.now()))
               .reference();
       Fixture asked = new Fixture(db, casework, reference);
-      asked.unit(
-          new ProgressCommand.DoStep(
-              "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
-      asked.unit(new AgencyCommand.NameAgencies("review-1", Set.of("police")));
+      asked.unit(Commands.doStep("request"));
+      asked.unit(Commands.nameAgencies("police"));
       for (String person : List.of("officer", "sergeant")) {
-        done(
-            casework
-                .access()
-                .execute(
-                    asked.user("manager"),
-                    reference,
-                    new AccessCommand.TakePart(new PersonId(person), "police", false),
-                    CommandOptions.now()));
+        asked.changeAccess(
+            "manager",
+            reference,
+            new AccessCommand.TakePart(new PersonId(person), "police", false));
       }
       done(
           asked.execute(
@@ -79,10 +69,6 @@ class ManagerReturnApprovalTest {
 
     private void unit(CaseCommand command) {
       done(casework.cases().execute(user("manager"), reference, command, CommandOptions.now()));
-    }
-
-    TenantUser user(String person) {
-      return new TenantUser(db.here(), new PersonId(person));
     }
 
     Outcome<ReturnLocator> execute(String person, ReturnCommand command) {
@@ -125,11 +111,6 @@ class ManagerReturnApprovalTest {
           .map(pending -> pending.at().reference() + ": " + pending.status())
           .toList();
     }
-  }
-
-  private static List<String> refusals(Outcome<?> outcome) {
-    return ((Outcome.Refused<?>) assertInstanceOf(Outcome.Refused.class, outcome))
-        .reasons().stream().map(Reason::message).toList();
   }
 
   @Test

@@ -2,6 +2,7 @@ package org.candour.application.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.persistence.TestStore.FILES;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,15 +17,13 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RestrictableReturn;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
@@ -49,15 +48,12 @@ import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
 @DisplayName("Uploading a return")
 class ReturnUploadTest {
-  private static final FileStorageConfig FILES =
-      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
   private static final String SECRET = "A neighbour is our source.";
 
   /**
@@ -71,21 +67,13 @@ class ReturnUploadTest {
     static Asked on(TestStore db, ReviewType type) {
       PanelFixture panel = PanelFixture.appointed(db);
       String reference = DecidedCase.referred(panel);
-      panel.onCase(
-          "manager",
-          reference,
-          new AgencyCommand.NameAgencies("review-1", Set.of("police", "council")));
+      panel.onCase("manager", reference, Commands.nameAgencies("police", "council"));
       for (String person : List.of("clerk", "head")) {
         panel.appoint(person, "council", "agency", Optional.empty());
-        done(
-            panel
-                .casework()
-                .access()
-                .execute(
-                    panel.user("manager"),
-                    reference,
-                    new AccessCommand.TakePart(new PersonId(person), "council", false),
-                    CommandOptions.now()));
+        panel.changeAccess(
+            "manager",
+            reference,
+            new AccessCommand.TakePart(new PersonId(person), "council", false));
       }
       return new Asked(
           panel,

@@ -2,6 +2,7 @@ package org.candour.application.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.persistence.TestStore.FILES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,28 +16,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.Redactor;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.records.erasure.ErasureImpact;
 import org.candour.application.records.erasure.ErasureScope;
@@ -44,13 +39,11 @@ import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.records.erasure.StoredData;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -65,20 +58,9 @@ class ReturnsTest {
     static Fixture on(TestStore db) {
       PanelFixture panel = PanelFixture.appointed(db);
       panel.appoint("sergeant", "police", "agency", Optional.empty());
-      ReferralCommand.Refer referral = PanelFixture.referral("police");
-      String reference =
-          done(panel
-                  .casework()
-                  .cases()
-                  .refer(panel.user("officer"), referral, CommandOptions.now()))
-              .reference();
-      panel.onCase(
-          "manager",
-          reference,
-          new ProgressCommand.DoStep(
-              "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
-      panel.onCase(
-          "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
+      String reference = panel.refer("officer", PanelFixture.referral("police"));
+      panel.onCase("manager", reference, Commands.doStep("request"));
+      panel.onCase("manager", reference, Commands.nameAgencies("police"));
       Fixture asked = new Fixture(panel, reference);
       asked.joins("officer", true);
       asked.joins("sergeant", false);
@@ -86,15 +68,10 @@ class ReturnsTest {
     }
 
     private void joins(String person, boolean contact) {
-      done(
-          panel
-              .casework()
-              .access()
-              .execute(
-                  panel.user("manager"),
-                  reference,
-                  new AccessCommand.TakePart(panel.user(person).person(), "police", contact),
-                  CommandOptions.now()));
+      panel.changeAccess(
+          "manager",
+          reference,
+          new AccessCommand.TakePart(panel.user(person).person(), "police", contact));
     }
 
     ErasureImpact preview(ErasureCommand.Erase command) {
@@ -231,10 +208,7 @@ class ReturnsTest {
     assertTrue(asked.seenBy("officer").orElseThrow().sent().orElseThrow().read().isPresent());
     assertInstanceOf(Outcome.Refused.class, asked.withdraws("officer"));
     CaseCommand fromHistory =
-        new CorrectionCommand.Correct(
-            asked.seenBy("officer").orElseThrow().sent().orElseThrow().sequence(),
-            CorrectionEvent.Corrected.WITHDRAWN,
-            new Value.YesNo(true));
+        Commands.withdraw(asked.seenBy("officer").orElseThrow().sent().orElseThrow().sequence());
     assertThat(
             asked
                 .panel()
@@ -260,8 +234,7 @@ class ReturnsTest {
   }
 
   private static final ErasureCommand.Erase ERASE_SUMMARY =
-      new ErasureCommand.Erase(
-          List.of(new ErasureCommand.Erase.Answer(3, "summary")), "The family asked for it.");
+      Commands.erase(3, "summary", "The family asked for it.");
 
   @Test
   void is_kept_as_a_draft_when_another_answer_is_erased(TestStore db) {
@@ -307,11 +280,7 @@ class ReturnsTest {
     assertThat(asked.textsFor("officer")).containsExactly("Alex");
     asked
         .panel()
-        .onCase(
-            "manager",
-            asked.reference(),
-            new ErasureCommand.Erase(
-                List.of(new ErasureCommand.Erase.Answer(sent, "note")), "Wrong family."));
+        .onCase("manager", asked.reference(), Commands.erase(sent, "note", "Wrong family."));
     assertThat(asked.textsFor("officer")).containsExactly(Redactor.MARKER);
   }
 
@@ -321,10 +290,8 @@ class ReturnsTest {
     Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "About the Quill family.", 0));
     PanelFixture panel = asked.panel();
-    FileStorageConfig storage = FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
     AttachmentService files =
-        new AttachmentService(
-            db.store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now, storage);
+        new AttachmentService(db.store(), TestStore.newCache(), panel::now, FILES);
     AttachmentTarget target =
         new AttachmentTarget.InCase(
             asked.reference(),
@@ -407,12 +374,7 @@ class ReturnsTest {
                 asked.panel().user("manager"),
                 asked.reference(),
                 earlier,
-                new CommandOptions(
-                    CommandOptions.now().basis(),
-                    Optional.empty(),
-                    Optional.of("The panel meets that day."),
-                    Optional.empty(),
-                    Optional.empty())));
+                Commands.because("The panel meets that day.")));
     ReturnView after = asked.seenBy("officer").orElseThrow();
     assertEquals(before.day().map(day -> day.minusDays(1)), after.status().due().get(0).day());
     assertTrue(

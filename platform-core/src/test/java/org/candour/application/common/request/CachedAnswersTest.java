@@ -8,21 +8,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.StoredValue;
 import org.candour.domain.body.appointment.HoldsPost;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -103,9 +101,7 @@ class CachedAnswersTest {
       case DAYS -> fixture.now = now.plus(Duration.ofDays(random.nextInt(1, 5)));
       case DEADLINE -> passNextDeadline(fixture, node);
       case CLOCK_BEHIND -> recordOnSlowClock(fixture);
-      case FACT ->
-          fixture.execute(
-              node, new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))));
+      case FACT -> fixture.execute(node, Commands.recordFact("died", true));
       case STEP -> fixture.execute(node, RequestedReturnsFixture.ASK);
       case ACTION -> fixture.execute(node, fixture.action("Answer within an hour."));
       case ERASURE -> fixture.erase(node);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
@@ -19,11 +20,9 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.StoredCalendar;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.body.appointment.Holding;
@@ -50,20 +49,21 @@ final class CachedCaseFixture {
 
   CachedCaseFixture(TestStore db) {
     this.db = db;
-    new InitialAppointmentService(db.store(), new ReferenceDataCache(new Texts()), () -> now)
-        .appoint(
-            db.here(),
-            List.of(
-                new InitialAppointmentService.First(
-                    "manager", appointment("manager", "council", new HoldsPost("manager")))));
+    db.appointFirst(
+        new ReferenceDataCache(new Texts()),
+        () -> now,
+        "manager",
+        appointment("manager", "council", new HoldsPost("manager")));
     first = newNode();
     second = newNode();
     appoint(first, "inspector", "police", new HoldsPost("inspector"));
     appoint(first, "nurse", "icb", new HoldsPost("nurse"));
     appoint(first, "officer", "schools", new WorksFor("schools"));
-    ReferralCommand.Refer referral = PanelFixture.referral("council");
     reference =
-        done(first.cases().refer(user("manager"), referral, CommandOptions.now())).reference();
+        done(first
+                .cases()
+                .refer(user("manager"), PanelFixture.referral("council"), CommandOptions.now()))
+            .reference();
     execute(first, action("Ring on the same day."));
   }
 
@@ -100,7 +100,7 @@ final class CachedCaseFixture {
   }
 
   TenantUser user(String person) {
-    return new TenantUser(db.here(), new PersonId(person));
+    return db.user(person);
   }
 
   LocalDate today() {
@@ -108,8 +108,7 @@ final class CachedCaseFixture {
   }
 
   private AppointmentCommand.Appoint appointment(String person, String agency, Holding holding) {
-    return new AppointmentCommand.Appoint(
-        new PersonId(person), agency, holding, today(), Optional.empty(), Map.of());
+    return Commands.appoint(new PersonId(person), agency, holding, today());
   }
 
   void appoint(Casework node, String person, String agency, Holding holding) {

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -13,11 +11,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.candour.application.AssessmentCounter;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.RequestedReturnsFixture;
-import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.ReviewCommand;
-import org.candour.domain.criteria.Value;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -32,15 +28,8 @@ class CachedRequestsTest {
     List<CaseCommand> commands =
         List.of(
             RequestedReturnsFixture.ASK,
-            new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))),
-            new ActionCommand.AgreeActions(
-                "review-1",
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(
-                    new ActionCommand.AgreeActions.Agreed(
-                        "Personal text.", "police", Optional.empty(), fixture.today()))));
+            Commands.recordFact("died", true),
+            Commands.agreeAction("Personal text.", "police", fixture.today()));
 
     int made =
         AssessmentCounter.during(

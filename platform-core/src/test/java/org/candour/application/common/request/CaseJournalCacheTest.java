@@ -3,24 +3,15 @@ package org.candour.application.common.request;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.store.AppointmentRow;
-import org.candour.application.common.store.AppointmentRowFixture;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.StoredValue;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -29,36 +20,15 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("A cached case")
 class CaseJournalCacheTest {
-  private static final PersonId MANAGER = new PersonId("manager");
 
   /** Creates one node of the service for the fictional partnership and its manager. */
   private static Casework node(TestStore db) {
-    return new Casework(
-        db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> TestStore.NOW);
-  }
-
-  private static TenantUser manager(TestStore db) {
-    AppointmentRow row =
-        AppointmentRowFixture.of(
-            TestStore.id(),
-            MANAGER,
-            "council",
-            "post",
-            Optional.empty(),
-            Optional.of("manager"),
-            LocalDate.of(2026, 1, 1),
-            Optional.empty());
-    db.run(
-        tx -> {
-          tx.appointments().upsertPerson(db.here(), new PersonRow(MANAGER, "Ann Carter"));
-          tx.appointments().appoint(db.here(), row);
-        });
-    return new TenantUser(db.here(), MANAGER);
+    return new Casework(db.store(), TestStore.newCache(), () -> TestStore.NOW);
   }
 
   private static String refer(Casework node, TenantUser user) {
-    ReferralCommand.Refer referral = PanelFixture.referral("council");
-    return done(node.cases().refer(user, referral, CommandOptions.now())).reference();
+    return done(node.cases().refer(user, PanelFixture.referral("council"), CommandOptions.now()))
+        .reference();
   }
 
   private static List<Value> texts(Casework node, TenantUser user, String reference) {
@@ -71,7 +41,7 @@ class CaseJournalCacheTest {
 
   @Test
   void is_shown_without_a_personal_value_as_soon_as_it_is_erased(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     Casework node = node(db);
     String reference = refer(node, user);
     assertEquals(List.of(new Value.Text("A fall.")), texts(node, user, reference));
@@ -87,11 +57,11 @@ class CaseJournalCacheTest {
 
   @Test
   void is_shown_with_what_another_node_wrote_since(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     Casework node = node(db);
     String reference = refer(node, user);
     int before = node.cases().view(user, reference).orElseThrow().history().size();
-    CaseCommand facts = new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true)));
+    CaseCommand facts = Commands.recordFact("died", true);
     done(node(db).cases().execute(user, reference, facts, CommandOptions.now()));
     assertEquals(before + 1, node.cases().view(user, reference).orElseThrow().history().size());
     done(node.cases().execute(user, reference, facts, CommandOptions.now()));

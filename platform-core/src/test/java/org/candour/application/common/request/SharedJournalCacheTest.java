@@ -2,20 +2,18 @@ package org.candour.application.common.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.candour.application.PanelFixture.done;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredEntry;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
@@ -33,21 +31,17 @@ class SharedJournalCacheTest {
   /** Begins the journal with two entries: the manager's name and appointment. */
   private static PanelFixture begun(TestStore db) {
     AppointmentCommand.Appoint manager =
-        new AppointmentCommand.Appoint(
+        Commands.appoint(
             new PersonId("manager"),
             "council",
             new HoldsPost("manager"),
-            LocalDate.of(2026, 1, 14),
-            Optional.empty(),
-            Map.of());
-    new InitialAppointmentService(
-            db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> TestStore.NOW)
-        .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann Carter", manager)));
+            LocalDate.of(2026, 1, 14));
+    db.appointFirst(TestStore.newCache(), () -> TestStore.NOW, "Ann Carter", manager);
     return new PanelFixture(db, TestStore.NOW);
   }
 
   private static void name(PanelFixture at, String person, String name) {
-    PanelFixture.done(
+    done(
         at.casework()
             .people()
             .execute(

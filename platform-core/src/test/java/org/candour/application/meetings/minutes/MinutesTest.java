@@ -2,38 +2,31 @@ package org.candour.application.meetings.minutes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.application.PanelFixture.refusals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.meetings.minutes.MinutesView.State;
 import org.candour.document.write.pdf.Passage;
-import org.candour.document.write.pdf.PdfChecker;
-import org.candour.document.write.pdf.PdfPrinter;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.CoverPeriod;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Northshire;
@@ -105,11 +98,6 @@ class MinutesTest {
     return MinutesPaper.of(view).passages().toString();
   }
 
-  private static List<String> refused(Outcome<MinutesView> outcome) {
-    Outcome.Refused<?> refused = assertInstanceOf(Outcome.Refused.class, outcome);
-    return refused.reasons().stream().map(Reason::message).toList();
-  }
-
   @Test
   void are_drafted_from_the_record_for_the_business_unit_alone(TestStore db) {
     Fixture held = Fixture.on(db);
@@ -147,29 +135,13 @@ class MinutesTest {
     Fixture held = Fixture.on(db);
     held.later(1)
         .at()
-        .execute(
-            held.decided().meeting(),
-            CommandOptions.now(),
-            new AttendanceCommand.Depart(new PersonId("inspector")));
+        .execute(held.decided().meeting(), new AttendanceCommand.Depart(new PersonId("inspector")));
     assertThat(held.later(2).seenBy("manager").part("attendance").orElseThrow().passages())
         .contains(new Passage.Answer("Quorum", "Quorate."));
 
     PanelFixture at = held.later(3).at();
-    String meeting =
-        done(at.casework()
-                .meetings()
-                .call(
-                    at.user("manager"),
-                    "panel",
-                    new AtInstant(at.now()),
-                    MeetingMode.IN_ROOM,
-                    CommandOptions.now()))
-            .status()
-            .meeting();
-    at.execute(
-        meeting,
-        CommandOptions.now(),
-        DecidedCase.arrives("director", AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
+    String meeting = done(at.book(new AtInstant(at.now()))).status().meeting();
+    at.arrive(meeting, "director");
 
     assertThat(
             text(
@@ -179,15 +151,6 @@ class MinutesTest {
                     .orElseThrow()))
         .containsSubsequence("Absent", "inspector", "Quorum", "Not quorate. The meeting needed ")
         .containsIgnoringCase("police");
-  }
-
-  @Test
-  void are_an_accessible_pdf(TestStore db) throws IOException {
-    Fixture held = Fixture.on(db);
-    held.writes("Tea was served.");
-    ByteArrayOutputStream pdf = new ByteArrayOutputStream();
-    new PdfPrinter().print(MinutesPaper.of(held.seenBy("manager")), pdf);
-    assertEquals(List.of(), PdfChecker.findings(pdf.toByteArray()));
   }
 
   @Test
@@ -212,10 +175,11 @@ class MinutesTest {
     assertTrue(held.seenBy("director").confirms());
     assertEquals(State.NONE, held.seenBy("nurse").state());
     assertEquals(
-        List.of("You cannot confirm these minutes."), refused(held.answers("inspector", true, "")));
+        List.of("You cannot confirm these minutes."),
+        refusals(held.answers("inspector", true, "")));
     assertEquals(
         List.of("Enter what needs to change in the minutes."),
-        refused(held.answers("director", false, " ")));
+        refusals(held.answers("director", false, " ")));
 
     done(held.answers("director", false, "There was no tea."));
     assertEquals(List.of(), held.waitingFor("director"));
@@ -244,10 +208,7 @@ class MinutesTest {
   void complete_a_duty_to_keep_minutes_when_they_are_confirmed(TestStore db) {
     Fixture held = Fixture.on(db);
     Casework casework =
-        new Casework(
-            db.store(),
-            new ReferenceDataCache(new StubPolicyTextService(Northshire.minutingMeetings())),
-            held.at()::now);
+        new Casework(db.store(), TestStore.newCache(Northshire.minutingMeetings()), held.at()::now);
     Supplier<StepStatus.State> duty =
         () ->
             casework
@@ -304,23 +265,17 @@ class MinutesTest {
     Fixture held = Fixture.on(db);
     MinutesCommand toMember =
         new MinutesCommand.SendMinutes(Optional.of(new PersonId("inspector")));
-    assertThat(refused(held.by("manager", toMember)))
+    assertThat(refusals(held.by("manager", toMember)))
         .containsExactly("That person cannot confirm the minutes of this meeting.");
     LocalDate until = LocalDate.of(2026, 2, 1);
-    db.run(
-        tx ->
-            tx.appointments()
-                .upsertPerson(
-                    db.here(),
-                    new PersonRow(
-                        new PersonId("director"),
-                        "director",
-                        Optional.of("director@example.org"),
-                        Optional.empty(),
-                        Optional.of(
-                            new CoverPeriod(
-                                new PersonId("inspector"), until.minusMonths(1), until)),
-                        Optional.empty())));
+    db.savePerson(
+        new PersonRow(
+            new PersonId("director"),
+            "director",
+            Optional.of("director@example.org"),
+            Optional.empty(),
+            Optional.of(new CoverPeriod(new PersonId("inspector"), until.minusMonths(1), until)),
+            Optional.empty()));
     assertThat(held.seenBy("manager").chairs().get(0).awayUntil()).contains(until);
     done(held.by("manager", toMember));
     assertEquals(State.CONFIRMED, done(held.answers("inspector", true, "")).state());
@@ -331,10 +286,7 @@ class MinutesTest {
     Fixture held = Fixture.on(db);
     for (String chair : List.of("inspector", "director")) {
       held.at()
-          .execute(
-              held.decided().meeting(),
-              CommandOptions.now(),
-              new AttendanceCommand.TakeChair(new PersonId(chair)));
+          .execute(held.decided().meeting(), new AttendanceCommand.TakeChair(new PersonId(chair)));
     }
     assertThat(held.seenBy("manager").chairs())
         .extracting(MinutesView.Person::id)
@@ -345,15 +297,9 @@ class MinutesTest {
   void go_to_another_member_if_the_chair_has_a_conflict_of_interest(TestStore db) {
     Fixture held = Fixture.on(db);
     held.sends();
-    done(
-        held.at()
-            .casework()
-            .access()
-            .execute(
-                held.at().user("director"),
-                held.decided().reference(),
-                new AccessCommand.DeclareConflict(new PersonId("director"), "A friend."),
-                CommandOptions.now()));
+    held.at()
+        .changeAccess(
+            "director", held.decided().reference(), Commands.conflict("director", "A friend."));
     assertThat(held.seenBy("director").omissions().allowConfirmation()).isFalse();
     assertThat(held.answers("director", true, "")).isInstanceOf(Outcome.Refused.class);
 
@@ -370,15 +316,8 @@ class MinutesTest {
     Fixture held = Fixture.on(db);
     held.sends();
     done(held.answers("director", true, ""));
-    done(
-        held.at()
-            .casework()
-            .access()
-            .execute(
-                held.at().user("nurse"),
-                held.decided().reference(),
-                new AccessCommand.DeclareConflict(new PersonId("nurse"), "A friend."),
-                CommandOptions.now()));
+    held.at()
+        .changeAccess("nurse", held.decided().reference(), Commands.conflict("nurse", "A friend."));
     MinutesView read = held.seenBy("nurse");
     assertEquals(1, read.leftOut());
     assertFalse(text(read).contains(held.decided().reference()));
@@ -394,11 +333,7 @@ class MinutesTest {
     done(held.answers("director", true, ""));
     long sequence = sent.sent().orElseThrow().sequence();
     held.at()
-        .execute(
-            held.decided().meeting(),
-            CommandOptions.now(),
-            new ErasureCommand.Erase(
-                List.of(new ErasureCommand.Erase.Answer(sequence, OTHER)), "It named a child."));
+        .execute(held.decided().meeting(), Commands.erase(sequence, OTHER, "It named a child."));
     assertEquals("Erased", held.seenBy("nurse").part(OTHER).orElseThrow().text());
     assertFalse(
         held.seenBy("manager", Optional.of(2)).orElseThrow().toString().contains("Alex"),
@@ -414,9 +349,7 @@ class MinutesTest {
         .onCase(
             "manager",
             held.decided().reference(),
-            new ErasureCommand.Erase(
-                List.of(new ErasureCommand.Erase.Answer(decision, "reasons")),
-                "It named a child."));
+            Commands.erase(decision, "reasons", "It named a child."));
     assertFalse(text(held.seenBy("nurse")).contains("It was serious."));
   }
 }

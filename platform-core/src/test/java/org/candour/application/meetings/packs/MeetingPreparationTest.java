@@ -2,8 +2,8 @@ package org.candour.application.meetings.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.persistence.TestStore.FILES;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,24 +11,18 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AgencyCommand;
-import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PackCommand;
-import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.messaging.mail.MailKind;
 import org.candour.application.messaging.mail.MailOutbox;
@@ -47,13 +41,10 @@ import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
 class MeetingPreparationTest {
-  private static final FileStorageConfig STORAGE =
-      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
 
   /** A case referred today, on the agenda of a meeting next week. */
   private static final class Fixture {
@@ -68,24 +59,13 @@ class MeetingPreparationTest {
     Fixture(TestStore db, Framework framework) {
       panel = PanelFixture.appointed(db);
       for (String person : List.of("director", "nurse")) {
-        db.run(
-            tx ->
-                tx.appointments()
-                    .upsertPerson(
-                        db.here(),
-                        new PersonRow(
-                            new PersonId(person), person, Optional.of(person + "@example.org"))));
+        db.giveAddress(person);
       }
-      cache = new ReferenceDataCache(new StubPolicyTextService(framework));
+      cache = TestStore.newCache(framework);
       casework = new Casework(db.store(), cache, panel::now);
-      packs = new PackService(db.store(), cache, panel::now, STORAGE, new PackWorkTrigger());
+      packs = new PackService(db.store(), cache, panel::now, FILES, new PackWorkTrigger());
       manager = panel.user("manager");
-      ReferralCommand.Refer referral =
-          new ReferralCommand.Refer(
-              "rapid",
-              "police",
-              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-              Map.of("summary", new Value.Text("Alex fell.")));
+      ReferralCommand.Refer referral = Commands.refer("police", "Alex fell.");
       reference =
           done(casework.cases().refer(panel.user("officer"), referral, CommandOptions.now()))
               .reference();
@@ -97,7 +77,7 @@ class MeetingPreparationTest {
                       manager,
                       new NewMeetingCommand.CallMeeting(
                           "panel", new AtInstant(PanelFixture.TEN), MeetingMode.REMOTE),
-                      List.of(new AgendaCommand.ListItem(reference, "review-1", "what-next")),
+                      List.of(Commands.listItem(reference)),
                       CommandOptions.now()));
       meeting = new PackTarget.OfMeeting("panel", booked.status().meeting());
     }
@@ -105,12 +85,7 @@ class MeetingPreparationTest {
     Outcome<CaseView> record(String step) {
       return casework
           .cases()
-          .execute(
-              manager,
-              reference,
-              new ProgressCommand.DoStep(
-                  "review-1", step, Optional.empty(), Optional.empty(), Map.of()),
-              CommandOptions.now());
+          .execute(manager, reference, Commands.doStep(step), CommandOptions.now());
     }
 
     StepStatus.State state(String step) {
@@ -131,7 +106,7 @@ class MeetingPreparationTest {
     }
 
     void build() {
-      new PackPdfGenerator(panel.db().store(), cache, panel::now, STORAGE, new PackWorkTrigger())
+      new PackPdfGenerator(panel.db().store(), cache, panel::now, FILES, new PackWorkTrigger())
           .run("node", true);
     }
 
@@ -153,14 +128,9 @@ class MeetingPreparationTest {
 
     List<RenderedMail> emailsAboutPapers() {
       MailOutbox outbox = new MailOutbox(panel.db().store(), cache, panel::now);
-      List<RenderedMail> sent = new ArrayList<>();
-      for (Optional<RenderedMail> next = outbox.next(panel.db().here());
-          next.isPresent();
-          next = outbox.next(panel.db().here())) {
-        outbox.markSent(next.get());
-        next.filter(mail -> mail.items().get(0).kind() == MailKind.PAPERS).ifPresent(sent::add);
-      }
-      return sent;
+      return panel.db().deliver(outbox).stream()
+          .filter(mail -> mail.items().get(0).kind() == MailKind.PAPERS)
+          .toList();
     }
   }
 
@@ -268,7 +238,7 @@ class MeetingPreparationTest {
             .execute(
                 at.manager,
                 at.reference,
-                new AccessCommand.DeclareConflict(new PersonId("nurse"), "An aunt."),
+                Commands.conflict("nurse", "An aunt."),
                 CommandOptions.now()));
 
     PackDispatch sent = done(at.send(at.manager));
@@ -294,22 +264,14 @@ class MeetingPreparationTest {
         at.casework
             .cases()
             .execute(
-                at.manager,
-                at.reference,
-                new AgencyCommand.NameAgencies("review-1", Set.of("police")),
-                CommandOptions.now()));
+                at.manager, at.reference, Commands.nameAgencies("police"), CommandOptions.now()));
     done(
         at.casework
             .cases()
             .execute(
                 at.panel.user("officer"),
                 at.reference,
-                new ProgressCommand.DoStep(
-                    "review-1",
-                    "returns",
-                    Optional.of("police"),
-                    Optional.of("return"),
-                    Map.of("note", new Value.Text("Seen twice."))),
+                Commands.sendReturn("police", "Seen twice."),
                 CommandOptions.now()));
     at.createPack();
     done(at.send(at.manager));

@@ -2,6 +2,7 @@ package org.candour.application.meetings.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.persistence.TestStore.FILES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -22,6 +23,7 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RestrictableReturn;
@@ -34,13 +36,8 @@ import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AgencyCommand;
-import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
-import org.candour.application.common.command.FamilyCommand;
-import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.ReturnCommand;
@@ -51,8 +48,6 @@ import org.candour.application.meetings.packs.PackCopyRow.State;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PdfChecker;
-import org.candour.domain.body.AttendanceClass;
-import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.CaseAccessRules;
@@ -74,8 +69,6 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("The pack of a meeting or a review")
 class PackServiceTest {
-  private static final FileStorageConfig VAULT =
-      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
 
   /** The referral is visible to the panel, the business unit and the referrer. */
   private static final Framework RESTRICTED =
@@ -127,19 +120,11 @@ class PackServiceTest {
       PanelFixture panel = PanelFixture.appointed(db);
       panel.appoint("clerk", "council", "agency", Optional.empty());
       String reference = DecidedCase.referred(panel);
-      panel.onCase(
+      panel.onCase("manager", reference, Commands.nameAgencies("police", "council"));
+      panel.changeAccess(
           "manager",
           reference,
-          new AgencyCommand.NameAgencies("review-1", Set.of("police", "council")));
-      done(
-          panel
-              .casework()
-              .access()
-              .execute(
-                  panel.user("manager"),
-                  reference,
-                  new AccessCommand.TakePart(panel.user("clerk").person(), "council", true),
-                  CommandOptions.now()));
+          new AccessCommand.TakePart(panel.user("clerk").person(), "council", true));
       return new Fixture(panel, reference, new PackTarget.OfReview(reference, "review-1"));
     }
 
@@ -172,14 +157,14 @@ class PackServiceTest {
           panel.db().store(),
           panel.db().cache(framework),
           panel::now,
-          VAULT,
+          FILES,
           new PackWorkTrigger());
     }
 
     void runBackgroundWork() {
       PackWorkTrigger trigger = new PackWorkTrigger();
       new PackPdfGenerator(
-              panel.db().store(), panel.db().cache(framework), panel::now, VAULT, trigger)
+              panel.db().store(), panel.db().cache(framework), panel::now, FILES, trigger)
           .run("node", true);
     }
 
@@ -201,12 +186,7 @@ class PackServiceTest {
     }
 
     void addsRelative(String name, String relationship) {
-      panel.onCase(
-          "manager",
-          reference,
-          new FamilyCommand.AddRelative(
-              Map.of(
-                  "name", new Value.Text(name), "relationship", new Value.Choice(relationship))));
+      panel.onCase("manager", reference, Commands.addRelative(name, relationship));
     }
 
     PackView seenBy(String person, int number) {
@@ -254,7 +234,7 @@ class PackServiceTest {
         pdf.save(out);
       }
       done(
-          new AttachmentService(panel.db().store(), panel.db().cache(), panel::now, VAULT)
+          new AttachmentService(panel.db().store(), panel.db().cache(), panel::now, FILES)
               .attach(
                   panel.user("manager"),
                   new AttachmentTarget.InCase(reference),
@@ -316,13 +296,15 @@ class PackServiceTest {
   }
 
   @Test
-  void the_front_sheet_has_the_name_as_it_was_and_the_title_does_not(TestStore db)
+  void has_the_name_and_genogram_as_they_were_and_no_name_in_its_title(TestStore db)
       throws IOException {
     Fixture ground = Fixture.on(db);
     ground.names("Łucja Example");
+    ground.addsRelative("Maya Example", "mother");
     ground.makes();
     Fixture later = ground.later(10);
     later.names("Lucy Example");
+    later.addsRelative("Finn Example", "father");
 
     PackView pack = later.seenBy("manager", 1);
     assertThat(pack.cover().frontSheet())
@@ -330,6 +312,9 @@ class PackServiceTest {
     assertThat(pack.cover().title()).doesNotContain("Example");
     assertThat(pack.file()).as("the PDF is still current").isPresent();
     assertThat(later.text("manager", 1, 1, 1)).contains("Łucja Example");
+    assertThat(later.part("manager", "Genogram").passages().toString())
+        .contains("Maya")
+        .doesNotContain("Finn");
   }
 
   @Test
@@ -367,7 +352,7 @@ class PackServiceTest {
       throws IOException {
     Fixture ground = Fixture.withCouncilsReturn(db);
     AttachmentService attachments =
-        new AttachmentService(db.store(), db.cache(ground.framework()), ground.panel()::now, VAULT);
+        new AttachmentService(db.store(), db.cache(ground.framework()), ground.panel()::now, FILES);
     RestrictableReturn council = ground.council();
     council.attach(attachments, "Letter.txt", "Dear panel.".getBytes(StandardCharsets.UTF_8));
     long file =
@@ -434,18 +419,7 @@ class PackServiceTest {
       throws IOException {
     Fixture inCase = Fixture.on(db);
     PanelFixture panel = inCase.panel();
-    MeetingView booked =
-        done(
-            panel
-                .casework()
-                .meetings()
-                .call(
-                    panel.user("manager"),
-                    new NewMeetingCommand.CallMeeting(
-                        "panel", new AtInstant(PanelFixture.TEN), MeetingMode.IN_ROOM),
-                    List.of(
-                        new AgendaCommand.ListItem(inCase.reference(), "review-1", "what-next")),
-                    CommandOptions.now()));
+    MeetingView booked = done(panel.book(new AtInstant(PanelFixture.TEN), inCase.reference()));
     PackTarget.OfMeeting meeting = new PackTarget.OfMeeting("panel", booked.status().meeting());
     Fixture ground = new Fixture(panel, inCase.reference(), meeting);
     ground.makes();
@@ -468,19 +442,6 @@ class PackServiceTest {
     assertEquals(
         List.of("Late.pdf"), later.seenBy("manager", 2).parts().stream().map(Part::title).toList());
     assertTrue(later.text("manager", 2, 1, 1).contains("Late papers 1, page 1 of"));
-  }
-
-  @Test
-  void has_the_genogram_as_it_was_when_the_pack_was_built(TestStore db) throws IOException {
-    Fixture ground = Fixture.on(db);
-    ground.addsRelative("Maya Example", "mother");
-    ground.makes();
-    Fixture later = ground.later(5);
-    later.addsRelative("Finn Example", "father");
-
-    assertThat(later.part("manager", "Genogram").passages().toString())
-        .contains("Maya")
-        .doesNotContain("Finn");
   }
 
   @Test
@@ -566,9 +527,7 @@ class PackServiceTest {
             .execute(
                 ground.panel().user("manager"),
                 ground.reference(),
-                new ErasureCommand.Erase(
-                    List.of(new ErasureCommand.Erase.Answer(sequence, "summary")),
-                    "The family asked."),
+                Commands.erase(sequence, "summary", "The family asked."),
                 CommandOptions.now()));
     assertTrue(ground.seenBy("manager", 1).file().isEmpty(), "no file repeats it");
     assertEquals("Ask about the fall.", ground.part("nurse", "The referral").note());
@@ -628,21 +587,13 @@ class PackServiceTest {
     Fixture other = Fixture.on(db.swapped());
     done(busy.service().make(busy.panel().user("manager"), busy.of()));
     String lease = "packs " + busy.panel().user("manager").partnership().value();
-    db.store()
-        .inTransactionWithRetry(
-            tx ->
-                tx.repository(LeaseRepository.class)
-                    .tryLease(lease, "another worker", Duration.ofMinutes(1)));
+    db.repository(LeaseRepository.class).tryLease(lease, "another worker", Duration.ofMinutes(1));
 
     other.makes();
 
     assertThat(other.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.MADE);
     assertThat(busy.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.WAITS);
-    db.store()
-        .inTransactionWithRetry(
-            tx ->
-                tx.repository(LeaseRepository.class)
-                    .tryLease(lease, "another worker", Duration.ZERO));
+    db.repository(LeaseRepository.class).tryLease(lease, "another worker", Duration.ZERO);
     busy.runBackgroundWork();
     assertThat(busy.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.MADE);
   }
@@ -651,18 +602,7 @@ class PackServiceTest {
   void of_a_meeting_with_several_cases_has_a_sheet_for_each_and_names_who_is_due_to_chair(
       TestStore db) throws IOException {
     PanelFixture panel = PanelFixture.appointed(db);
-    String meeting =
-        done(panel
-                .casework()
-                .meetings()
-                .call(
-                    panel.user("manager"),
-                    "panel",
-                    new AtInstant(PanelFixture.TEN),
-                    MeetingMode.IN_ROOM,
-                    CommandOptions.now()))
-            .status()
-            .meeting();
+    String meeting = done(panel.book(new AtInstant(PanelFixture.TEN))).status().meeting();
     PackTarget target = new PackTarget.OfMeeting("panel", meeting);
     for (String name : List.of("Ann First", "Ben Second")) {
       String reference = DecidedCase.referred(panel);
@@ -672,10 +612,7 @@ class PackServiceTest {
           new ReviewCommand.RecordFacts(
               Map.of(
                   "name", new Value.Text(name), "died", new Value.YesNo(name.startsWith("Ann")))));
-      panel.execute(
-          meeting,
-          CommandOptions.now(),
-          new AgendaCommand.ListItem(reference, "review-1", "what-next"));
+      panel.execute(meeting, Commands.listItem(reference));
     }
     Fixture ground = new Fixture(panel, "", target);
     ground.makes();
@@ -692,53 +629,11 @@ class PackServiceTest {
         .doesNotHaveDuplicates();
     assertThat(ground.text("nurse", 1, 1, 1)).contains("Ann First").doesNotContain("Ben Second");
     assertThat(ground.text("nurse", 1, 2, 2)).contains("Ben Second");
-  }
 
-  @Test
-  void keeps_its_front_sheet_and_pdf_when_attendance_and_the_chair_are_recorded(TestStore db) {
-    PanelFixture panel = PanelFixture.appointed(db);
-    String meeting =
-        done(panel
-                .casework()
-                .meetings()
-                .call(
-                    panel.user("manager"),
-                    "panel",
-                    new AtInstant(PanelFixture.TEN),
-                    MeetingMode.IN_ROOM,
-                    CommandOptions.now()))
-            .status()
-            .meeting();
-    for (boolean died : List.of(true, false)) {
-      String reference = DecidedCase.referred(panel);
-      panel.onCase(
-          "manager",
-          reference,
-          new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(died))));
-      panel.execute(
-          meeting,
-          CommandOptions.now(),
-          new AgendaCommand.ListItem(reference, "review-1", "what-next"));
-    }
-    Fixture before = new Fixture(panel, "", new PackTarget.OfMeeting("panel", meeting));
-    before.makes();
-    List<String> created = frontSheet(before.seenBy("manager", 1));
-
-    Fixture started = before.later(5);
-    started
-        .panel()
-        .execute(
-            meeting,
-            CommandOptions.now(),
-            DecidedCase.arrives("director", AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
-    started
-        .panel()
-        .execute(
-            meeting,
-            CommandOptions.now(),
-            new AttendanceCommand.TakeChair(new PersonId("director")));
-
-    assertThat(started.service().open(panel.user("manager"), started.of(), 1)).isPresent();
-    assertThat(frontSheet(started.seenBy("manager", 1))).isEqualTo(created);
+    Fixture started = ground.later(5);
+    started.panel().arrive(meeting, "director");
+    started.panel().execute(meeting, new AttendanceCommand.TakeChair(new PersonId("director")));
+    assertThat(started.service().open(panel.user("manager"), target, 1)).isPresent();
+    assertThat(frontSheet(started.seenBy("nurse", 1))).as("once it has started").isEqualTo(lines);
   }
 }

@@ -10,20 +10,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgencyCommand;
-import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.FamilyCommand;
@@ -34,10 +31,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.AppointmentRow;
-import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.PersonRow;
-import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.ReviewType;
@@ -68,10 +62,7 @@ class MailTest {
   }
 
   private static void setEmailAddress(TestStore db, String person, Optional<String> address) {
-    db.run(
-        tx ->
-            tx.appointments()
-                .upsertPerson(db.here(), new PersonRow(new PersonId(person), person, address)));
+    db.savePerson(new PersonRow(new PersonId(person), person, address));
   }
 
   private static String referred(PanelFixture at, Instant when) {
@@ -79,18 +70,13 @@ class MailTest {
   }
 
   private static String referred(PanelFixture at, Casework casework) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "police",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("Alex fell.")));
+    ReferralCommand.Refer referral = Commands.refer("police", "Alex fell.");
     return done(casework.cases().refer(at.user("officer"), referral, CommandOptions.now()))
         .reference();
   }
 
   private static Casework casework(PanelFixture at, Instant when) {
-    return new Casework(at.db().store(), at.db().cache(), () -> when);
+    return at.db().casework(() -> when);
   }
 
   private static MailOutbox outgoing(PanelFixture at, Instant when) {
@@ -99,18 +85,7 @@ class MailTest {
 
   /** Returns all emails sent at this time. */
   private static List<RenderedMail> sent(PanelFixture at, Instant when) {
-    return sent(at, outgoing(at, when));
-  }
-
-  private static List<RenderedMail> sent(PanelFixture at, MailOutbox outbox) {
-    List<RenderedMail> all = new ArrayList<>();
-    Optional<RenderedMail> next = outbox.next(at.db().here());
-    while (next.isPresent()) {
-      all.add(next.get());
-      outbox.markSent(next.get());
-      next = outbox.next(at.db().here());
-    }
-    return all;
+    return at.db().deliver(outgoing(at, when));
   }
 
   private static Instant minutes(long past) {
@@ -146,8 +121,7 @@ class MailTest {
   @Test
   void a_notice_is_announced_for_each_subject_whom_it_comes_to_concern(TestStore db) {
     PanelFixture panel = withEmailAddresses(db, "director");
-    ReferenceDataCache policy =
-        new ReferenceDataCache(new StubPolicyTextService(Northshire.notifyingDeaths()));
+    ReferenceDataCache policy = TestStore.newCache(Northshire.notifyingDeaths());
     Casework casework = new Casework(db.store(), policy, () -> NOW);
     MailOutbox outbox = new MailOutbox(db.store(), policy, () -> minutes(3));
     String reference = referred(panel, casework);
@@ -157,7 +131,7 @@ class MailTest {
               casework
                   .cases()
                   .execute(panel.user("manager"), reference, command, CommandOptions.now()));
-          return lines(sent(panel, outbox));
+          return lines(db.deliver(outbox));
         };
     Map<String, Value> died = Map.of("child", new Value.YesNo(true), "died", new Value.YesNo(true));
     List<String> notice = List.of("director: Action needed: Notify the death (case)");
@@ -201,18 +175,14 @@ class MailTest {
   void no_mail_is_sent_if_the_work_was_done_or_access_was_lost_meanwhile(TestStore db) {
     PanelFixture panel = withEmailAddresses(db, "manager", "director");
     String reference = referred(panel, NOW);
-    panel.onCase(
-        "manager",
-        reference,
-        new ProgressCommand.DoStep(
-            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+    panel.onCase("manager", reference, Commands.doStep("request"));
     done(
         casework(panel, NOW)
             .access()
             .execute(
                 panel.user("manager"),
                 reference,
-                new AccessCommand.DeclareConflict(new PersonId("director"), "An aunt."),
+                Commands.conflict("director", "An aunt."),
                 CommandOptions.now()));
     assertThat(lines(sent(panel, minutes(3))))
         .singleElement()
@@ -226,13 +196,8 @@ class MailTest {
     panel.appoint("constable", "police", "agency", Optional.empty());
     setEmailAddress(db, "constable", Optional.of("constable@example.org"));
     String reference = referred(panel, NOW);
-    panel.onCase(
-        "manager",
-        reference,
-        new ProgressCommand.DoStep(
-            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
-    panel.onCase(
-        "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
+    panel.onCase("manager", reference, Commands.doStep("request"));
+    panel.onCase("manager", reference, Commands.nameAgencies("police"));
     assertEquals(List.of(REQUEST), lines(sent(panel, minutes(3))));
   }
 
@@ -242,11 +207,7 @@ class MailTest {
     panel.appoint("constable", "police", "agency", Optional.empty());
     setEmailAddress(db, "constable", Optional.of("constable@example.org"));
     String reference = referred(panel, NOW);
-    panel.onCase(
-        "manager",
-        reference,
-        new ProgressCommand.DoStep(
-            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+    panel.onCase("manager", reference, Commands.doStep("request"));
     panel.onCase(
         "manager",
         reference,
@@ -257,18 +218,14 @@ class MailTest {
             Map.of("police", new PersonId("officer")),
             Optional.of("Alex fell."),
             Map.of()));
-    db.run(
-        tx ->
-            tx.appointments()
-                .upsertPerson(
-                    db.here(),
-                    new PersonRow(
-                        new PersonId("manager"),
-                        "Grace Adeyemi",
-                        Optional.empty(),
-                        Optional.of("01632 960 001"),
-                        Optional.empty(),
-                        Optional.empty())));
+    db.savePerson(
+        new PersonRow(
+            new PersonId("manager"),
+            "Grace Adeyemi",
+            Optional.empty(),
+            Optional.of("01632 960 001"),
+            Optional.empty(),
+            Optional.empty()));
     List<RenderedMail> asked = sent(panel, minutes(3));
     assertEquals(List.of(REQUEST), lines(asked));
     RenderedMail request = asked.get(0);
@@ -320,16 +277,11 @@ class MailTest {
             Optional.empty(),
             Optional.of(new CoverPeriod(new PersonId(by), today, today)),
             Optional.empty());
-    db.run(tx -> tx.appointments().upsertPerson(db.here(), away));
+    db.savePerson(away);
     String reference = referred(panel, NOW);
-    panel.onCase(
-        "manager",
-        reference,
-        new ProgressCommand.DoStep(
-            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+    panel.onCase("manager", reference, Commands.doStep("request"));
     sent(panel, minutes(3));
-    panel.onCase(
-        "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
+    panel.onCase("manager", reference, Commands.nameAgencies("police"));
     return sent(panel, minutes(3));
   }
 
@@ -429,13 +381,8 @@ class MailTest {
   void people_are_reminded_two_working_days_before_and_on_the_day_after(TestStore db) {
     PanelFixture panel = withEmailAddresses(db, "officer");
     String reference = referred(panel, NOW);
-    panel.onCase(
-        "manager",
-        reference,
-        new ProgressCommand.DoStep(
-            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
-    panel.onCase(
-        "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
+    panel.onCase("manager", reference, Commands.doStep("request"));
+    panel.onCase("manager", reference, Commands.nameAgencies("police"));
     sent(panel, minutes(3));
     // due by Tuesday 27 January
     for (String day : List.of("2026-01-22", "2026-01-24", "2026-01-23", "2026-01-26")) {
@@ -466,16 +413,7 @@ class MailTest {
     setEmailAddress(db, "clerk", Optional.of("clerk@example.org"));
     String reference = referred(panel, NOW);
     panel.onCase(
-        "manager",
-        reference,
-        new ActionCommand.AgreeActions(
-            "review-1",
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of(
-                new ActionCommand.AgreeActions.Agreed(
-                    "Tell Alex.", "icb", Optional.empty(), LocalDate.of(2026, 1, 27)))));
+        "manager", reference, Commands.agreeAction("Tell Alex.", "icb", LocalDate.of(2026, 1, 27)));
     String due = " by 27 January: Complete action 1 (case)";
     assertEquals(List.of("clerk: Action needed" + due), lines(sent(panel, minutes(3))));
     for (String day : List.of("2026-01-22", "2026-01-23", "2026-01-26")) {
@@ -515,20 +453,15 @@ class MailTest {
     assertEquals(0, first.number());
 
     panel.execute(
-        meeting,
-        CommandOptions.now(),
-        new ScheduleCommand.MoveMeeting(new AtInstant(starts.start().plusSeconds(3600))));
+        meeting, new ScheduleCommand.MoveMeeting(new AtInstant(starts.start().plusSeconds(3600))));
     panel.execute(
-        meeting,
-        CommandOptions.now(),
-        new ScheduleCommand.MoveMeeting(new AtInstant(starts.start().plusSeconds(7200))));
+        meeting, new ScheduleCommand.MoveMeeting(new AtInstant(starts.start().plusSeconds(7200))));
     List<RenderedMail> moved = sent(panel, minutes(3));
     assertEquals(1, moved.size(), "the last says it");
     assertEquals(2, moved.get(0).invitation().orElseThrow().number());
     assertEquals(first.uid(), moved.get(0).invitation().orElseThrow().uid());
 
-    panel.execute(
-        meeting, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("The chair is ill."));
+    panel.execute(meeting, new ScheduleCommand.CallOffMeeting("The chair is ill."));
     List<RenderedMail> off = sent(panel, minutes(3));
     assertTrue(off.get(0).invitation().orElseThrow().cancelled());
     assertFalse(off.toString().contains("ill."));
@@ -540,7 +473,7 @@ class MailTest {
     String meeting = booked(panel);
     assertThat(sent(panel, minutes(3))).hasSize(2);
 
-    endPost(db, "inspector");
+    db.endAppointments("inspector", LocalDate.of(2026, 1, 1));
     panel.appoint("successor", "police", "post", Optional.of("inspector"));
     setEmailAddress(db, "successor", Optional.of("successor@example.org"));
     panel.casework().mail().updateInvitations(db.here());
@@ -550,13 +483,13 @@ class MailTest {
 
     panel.holds("inspector", "police");
     setEmailAddress(db, "inspector", Optional.of("inspector@example.org"));
-    endPost(db, "successor");
+    db.endAppointments("successor", LocalDate.of(2026, 1, 1));
     panel.casework().mail().updateInvitations(db.here());
     assertThat(calendars(sent(panel, minutes(3))))
         .containsExactly("inspector INVITED 2", "successor REMOVED 1");
 
-    endPost(db, "inspector");
-    panel.execute(meeting, CommandOptions.now(), new ScheduleCommand.CallOffMeeting("Snow."));
+    db.endAppointments("inspector", LocalDate.of(2026, 1, 1));
+    panel.execute(meeting, new ScheduleCommand.CallOffMeeting("Snow."));
     assertThat(calendars(sent(panel, minutes(3))))
         .containsExactly("director CANCELLED 1", "inspector CANCELLED 4");
   }
@@ -565,7 +498,7 @@ class MailTest {
   void a_member_who_leaves_before_the_invitation_is_sent_gets_nothing(TestStore db) {
     PanelFixture panel = withEmailAddresses(db, "director", "inspector");
     booked(panel);
-    endPost(db, "inspector");
+    db.endAppointments("inspector", LocalDate.of(2026, 1, 1));
     panel.casework().mail().updateInvitations(db.here());
     assertThat(calendars(sent(panel, minutes(3)))).containsExactly("director INVITED 0");
   }
@@ -585,14 +518,8 @@ class MailTest {
   void an_invitation_carries_the_venue_and_length_which_a_new_link_keeps(TestStore db) {
     PanelFixture panel = withEmailAddresses(db, "director");
     String meeting = booked(panel);
-    panel.execute(
-        meeting,
-        CommandOptions.now(),
-        new ScheduleCommand.SetMeetingDetails("", "Room\t2", Optional.of(90)));
-    panel.execute(
-        meeting,
-        CommandOptions.now(),
-        new ScheduleCommand.LinkMeeting("https://video.example.org/1"));
+    panel.execute(meeting, new ScheduleCommand.SetMeetingDetails("", "Room\t2", Optional.of(90)));
+    panel.execute(meeting, new ScheduleCommand.LinkMeeting("https://video.example.org/1"));
     assertThat(sent(panel, minutes(3)))
         .extracting(mail -> mail.invitation().orElseThrow().details())
         .containsExactly(
@@ -600,37 +527,7 @@ class MailTest {
   }
 
   private static String booked(PanelFixture panel) {
-    return done(panel
-            .casework()
-            .meetings()
-            .call(
-                panel.user("manager"),
-                "panel",
-                new AtInstant(PanelFixture.TEN),
-                MeetingMode.IN_ROOM,
-                CommandOptions.now()))
-        .status()
-        .meeting();
-  }
-
-  private static void endPost(TestStore db, String person) {
-    db.run(
-        tx -> {
-          for (AppointmentRow row : tx.appointments().of(db.here(), new PersonId(person))) {
-            tx.appointments()
-                .change(
-                    db.here(),
-                    AppointmentRowFixture.of(
-                        row.id(),
-                        row.person(),
-                        row.agency(),
-                        row.kind(),
-                        row.body(),
-                        row.holding(),
-                        row.from(),
-                        Optional.of(row.from())));
-          }
-        });
+    return done(panel.book(new AtInstant(PanelFixture.TEN))).status().meeting();
   }
 
   private static List<String> calendars(List<RenderedMail> mails) {
@@ -650,16 +547,14 @@ class MailTest {
     String second = DecidedCase.referred(panel);
     sent(panel, minutes(3));
     String meeting = booked(panel);
-    panel.execute(
-        meeting, CommandOptions.now(), new AgendaCommand.ListItem(first, "review-1", "what-next"));
+    panel.execute(meeting, Commands.listItem(first));
     assertThat(sent(panel, minutes(3)))
         .singleElement()
         .satisfies(mail -> assertThat(mail.opening()).contains(MeetingMailText.CASES));
-    panel.execute(
-        meeting, CommandOptions.now(), new AgendaCommand.ListItem(second, "review-1", "what-next"));
+    panel.execute(meeting, Commands.listItem(second));
     assertThat(lines(sent(panel, minutes(3)))).singleElement().asString().contains("On the agenda");
     AtInstant later = new AtInstant(PanelFixture.TEN.plusSeconds(3600));
-    panel.execute(meeting, CommandOptions.now(), new ScheduleCommand.MoveMeeting(later));
+    panel.execute(meeting, new ScheduleCommand.MoveMeeting(later));
     List<RenderedMail> moved = sent(panel, minutes(3));
     assertThat(lines(moved)).containsExactly("director: Updated: Review Panel, 19 January at 11am");
     assertThat(moved.get(0).opening().toString()).contains("Monday 19 January 2026 at 11am");

@@ -18,22 +18,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.MailCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.PersonRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Owner;
@@ -69,22 +65,11 @@ class NoticeQueriesTest {
       PanelFixture panel = PanelFixture.appointed(db);
       panel.holds("head", "schools");
       for (String person : reached) {
-        db.run(
-            tx ->
-                tx.appointments()
-                    .upsertPerson(
-                        db.here(),
-                        new PersonRow(
-                            new PersonId(person), person, Optional.of(person + "@example.org"))));
+        db.giveAddress(person);
       }
       Framework framework = Northshire.notifying(step, whom);
-      ReferenceDataCache cache = new ReferenceDataCache(new StubPolicyTextService(framework));
-      ReferralCommand.Refer referral =
-          new ReferralCommand.Refer(
-              "rapid",
-              "police",
-              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-              Map.of("summary", new Value.Text("Alex fell.")));
+      ReferenceDataCache cache = TestStore.newCache(framework);
+      ReferralCommand.Refer referral = Commands.refer("police", "Alex fell.");
       String reference =
           done(new Casework(db.store(), cache, () -> NOW)
                   .cases()
@@ -115,11 +100,7 @@ class NoticeQueriesTest {
               .mapToLong(JournalEntry::sequence)
               .max()
               .orElseThrow();
-      done(
-          does(
-              "manager",
-              NOW,
-              new CorrectionCommand.Correct(sequence, Corrected.WITHDRAWN, new Value.YesNo(true))));
+      done(does("manager", NOW, Commands.withdraw(sequence)));
     }
 
     List<String> to() {
@@ -320,7 +301,7 @@ class NoticeQueriesTest {
             .execute(
                 told.panel().user("manager"),
                 told.reference(),
-                new AccessCommand.DeclareConflict(new PersonId("nurse"), "An aunt."),
+                Commands.conflict("nurse", "An aunt."),
                 CommandOptions.now()));
     List<RenderedMail> mails = told.deliver(minutes(1));
     assertEquals(

@@ -1,6 +1,5 @@
 package org.candour.application.messaging.webhooks;
 
-import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,23 +9,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
-import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.crypto.AesGcmCipher;
 import org.candour.application.common.crypto.PartnershipKeys;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.webhooks.WebhookRepository;
 import org.candour.application.common.store.webhooks.WebhookRow;
 import org.candour.application.messaging.mail.OutboxRepository;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -49,27 +40,24 @@ class WebhookNotificationsTest {
 
   private static void registerWebhook(TestStore db, String id, String person, String... kinds) {
     var key = KEYS.of(db.here(), "callbacks");
-    db.run(
-        tx ->
-            tx.repository(WebhookRepository.class)
-                .put(
-                    db.here(),
-                    new WebhookRow(
-                        id,
-                        new PersonId(person),
-                        "cases.example.org",
-                        Set.of(kinds),
-                        AesGcmCipher.of(key, "address " + id)
-                            .encrypt(ByteString.utf8("https://cases.example.org/" + id)),
-                        AesGcmCipher.of(key, "secret " + id).encrypt(TestStore.sha()),
-                        Optional.empty(),
-                        NOW,
-                        Optional.empty())));
+    db.repository(WebhookRepository.class)
+        .put(
+            db.here(),
+            new WebhookRow(
+                id,
+                new PersonId(person),
+                "cases.example.org",
+                Set.of(kinds),
+                AesGcmCipher.of(key, "address " + id)
+                    .encrypt(ByteString.utf8("https://cases.example.org/" + id)),
+                AesGcmCipher.of(key, "secret " + id).encrypt(TestStore.sha()),
+                Optional.empty(),
+                NOW,
+                Optional.empty()));
   }
 
   private static WebhookOutbox outgoing(TestStore db, Instant now) {
-    return new WebhookOutbox(
-        db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> now, KEYS);
+    return new WebhookOutbox(db.store(), TestStore.newCache(), () -> now, KEYS);
   }
 
   private static List<WebhookMessage> delivered(TestStore db, Instant now) {
@@ -89,16 +77,11 @@ class WebhookNotificationsTest {
   }
 
   private static String referred(PanelFixture at) {
-    ReferralCommand.Refer referral = PanelFixture.referral("police");
-    return done(at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
-        .reference();
+    return at.refer("officer", PanelFixture.referral("police"));
   }
 
   private static void records(PanelFixture at, String reference) {
-    at.onCase(
-        "manager",
-        reference,
-        new ReviewCommand.RecordFacts(Map.of("abuse", new Value.YesNo(true))));
+    at.onCase("manager", reference, Commands.recordFact("abuse", true));
   }
 
   @Test
@@ -107,11 +90,7 @@ class WebhookNotificationsTest {
     registerWebhook(db, "c2", "manager", "step-done");
     String reference = referred(panel);
     records(panel, reference);
-    panel.onCase(
-        "manager",
-        reference,
-        new ProgressCommand.DoStep(
-            "review-1", "request", Optional.empty(), Optional.empty(), Map.of()));
+    panel.onCase("manager", reference, Commands.doStep("request"));
     List<WebhookMessage> changes = delivered(db, NOW);
     assertEquals(
         List.of("case-changed", "case-referred", "step-done"),
@@ -133,20 +112,10 @@ class WebhookNotificationsTest {
     registerWebhook(db, "c1", "visitor", "case-referred", "case-changed");
     registerWebhook(db, "c2", "inspector", "case-referred");
     String reference = referred(panel);
-    done(
-        panel
-            .casework()
-            .access()
-            .execute(
-                panel.user("manager"),
-                reference,
-                new AccessCommand.DeclareConflict(new PersonId("inspector"), "They are kin."),
-                CommandOptions.now()));
+    panel.changeAccess("manager", reference, Commands.conflict("inspector", "They are kin."));
     assertEquals(List.of(), delivered(db, NOW));
     assertFalse(
-        db
-            .get(tx -> tx.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5))
-            .stream()
+        db.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5).stream()
             .anyMatch(row -> row.webhookId().equals("c1")));
   }
 
@@ -163,9 +132,7 @@ class WebhookNotificationsTest {
       outbox.markFailed(message, WebhookFailure.AWAY);
       assertTrue(outbox.next(db.here()).isEmpty(), "nothing else is tried there either");
       Instant next =
-          db
-              .get(tx -> tx.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5))
-              .stream()
+          db.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5).stream()
               .filter(row -> row.mail().equals(message.id()))
               .findFirst()
               .orElseThrow()
@@ -181,15 +148,10 @@ class WebhookNotificationsTest {
         next = outbox.next(db.here())) {
       outbox.markFailed(next.get(), WebhookFailure.ofStatus(503));
     }
-    var left =
-        db.get(tx -> tx.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5));
+    var left = db.repository(OutboxRepository.class).undeliveredWebhooks(db.here(), 5);
     assertEquals(2, left.size());
     assertEquals(List.of(), delivered(db, late.plus(Duration.ofDays(9))));
-    assertTrue(
-        db.asked(
-            tx ->
-                tx.repository(OutboxRepository.class)
-                    .requeue(db.here(), left.get(0).mail(), late)));
+    assertTrue(db.repository(OutboxRepository.class).requeue(db.here(), left.get(0).mail(), late));
     assertEquals(1, delivered(db, late).size());
   }
 

@@ -1,16 +1,17 @@
 package org.candour.application.people.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.store.MeetingItemRow;
@@ -34,7 +35,7 @@ class FormDraftServiceTest {
   private record Scenario(RequestedReturnsFixture at, TenantUser ann, FormDraftService drafts) {
     static Scenario on(TestStore db) {
       RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
-      return new Scenario(at, RequestedReturnsFixture.user(db, "ann"), at.casework().formDrafts());
+      return new Scenario(at, db.user("ann"), at.casework().formDrafts());
     }
 
     Topic ofCase() {
@@ -93,7 +94,7 @@ class FormDraftServiceTest {
   @Test
   void is_replaced_as_its_window_saves_and_is_seen_by_no_one_else(TestStore db) {
     Scenario scenario = Scenario.on(db);
-    TenantUser ben = RequestedReturnsFixture.user(db, "ben");
+    TenantUser ben = db.user("ben");
     scenario.save(window("d-1"), scenario.ofCase(), "A");
     scenario.save(window("d-1"), scenario.ofCase(), "A fall");
 
@@ -147,7 +148,7 @@ class FormDraftServiceTest {
     scenario.save(window("d-3"), REFERRAL, "A referral");
     assertThat(scenario.texts()).hasSize(3);
 
-    RequestedReturnsFixture.done(
+    done(
         scenario
             .at()
             .casework()
@@ -169,19 +170,18 @@ class FormDraftServiceTest {
     scenario.save(window("d-2"), REFERRAL, "Another child: A fall.");
     CaseView seen = scenario.at().seen();
 
-    RequestedReturnsFixture.done(
+    done(
         scenario
             .at()
             .does(
                 "ben",
-                new ErasureCommand.Erase(
-                    List.of(new ErasureCommand.Erase.Answer(3, "summary")), "The family asked."),
+                Commands.erase(3, "summary", "The family asked."),
                 CommandOptions.now().withVersionTag(seen.tag())));
     assertThat(scenario.texts())
         .containsExactlyInAnyOrder("Step: " + Redactor.MARKER, "Another child: A fall.");
 
     scenario.save(window("d-3"), scenario.ofMeeting(), "A decision");
-    db.run(tx -> tx.repository(ErasureRepository.class).deleteDrafts(db.here(), seen.id()));
+    db.repository(ErasureRepository.class).deleteDrafts(db.here(), seen.id());
     assertThat(scenario.texts()).containsExactly("Another child: A fall.");
   }
 

@@ -141,9 +141,8 @@ class SessionServiceTest {
     try (Connection owner = db.server().asOwner()) {
       List<String> rows =
           new Sql(owner)
-              .query(
+              .strings(
                   "select concat_ws('|', hex(id), id, person, ticket) from sign_in_session",
-                  row -> row.getString(1),
                   List.of());
       assertTrue(rows.size() > 0);
       for (String row : rows) {
@@ -296,18 +295,14 @@ class SessionServiceTest {
       String last =
           forms.save(Purpose.GIVEN_BACK, db.here(), person, browser, content).orElseThrow();
       forms.drop(db.here(), person, last);
-      assertEquals(
-          1,
-          db.get(tx -> tx.repository(SavedFormRepository.class).of(db.here(), person, now)).size());
+      assertEquals(1, db.repository(SavedFormRepository.class).of(db.here(), person, now).size());
     }
 
     @Test
     void encrypted_in_the_table(TestStore db) throws SQLException {
       save(db, newPerson(db));
       try (Connection owner = db.server().asOwner()) {
-        for (String row :
-            new Sql(owner)
-                .query("select sealed from kept_form", row -> row.getString(1), List.of())) {
+        for (String row : new Sql(owner).strings("select sealed from kept_form", List.of())) {
           assertFalse(row.contains("Alex") || row.contains("refer"), row);
         }
       }

@@ -1,11 +1,14 @@
 package org.candour.application.people.organisations;
 
+import static org.candour.application.PanelFixture.done;
+
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.CaseworkFixture;
+import org.candour.application.Commands;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CaseCommand;
@@ -14,18 +17,14 @@ import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.people.AccountProfile;
 import org.candour.application.people.EnrolledContact;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.domain.body.appointment.HoldsPost;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -33,10 +32,8 @@ import org.candour.engine.Northshire;
 import org.candour.persistence.TestStore;
 
 /** Test fixture: a partnership whose business manager, Ann, keeps a directory of schools. */
-record DirectoryFixture(TestStore db, Instant now, Framework framework) {
-  static final CaseCommand RECORD_REQUEST =
-      new ProgressCommand.DoStep(
-          "review-1", "request", Optional.empty(), Optional.empty(), Map.of());
+record DirectoryFixture(TestStore db, Instant now, Framework framework) implements CaseworkFixture {
+  static final CaseCommand RECORD_REQUEST = Commands.doStep("request");
 
   DirectoryFixture(TestStore db, Instant now) {
     this(db, now, Northshire.FIRST);
@@ -49,15 +46,12 @@ record DirectoryFixture(TestStore db, Instant now, Framework framework) {
   static DirectoryFixture on(TestStore db, Framework framework) {
     DirectoryFixture fixture = new DirectoryFixture(db, TestStore.NOW, framework);
     AppointmentCommand.Appoint manager =
-        new AppointmentCommand.Appoint(
+        Commands.appoint(
             new PersonId("ann"),
             "council",
             new HoldsPost("manager"),
-            LondonTime.dayOf(TestStore.NOW),
-            Optional.empty(),
-            Map.of());
-    new InitialAppointmentService(db.store(), fixture.cache(), () -> TestStore.NOW)
-        .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann Carter", manager)));
+            LondonTime.dayOf(TestStore.NOW));
+    db.appointFirst(fixture.cache(), () -> TestStore.NOW, "Ann Carter", manager);
     return fixture;
   }
 
@@ -65,12 +59,9 @@ record DirectoryFixture(TestStore db, Instant now, Framework framework) {
     return db.cache(framework);
   }
 
-  Casework casework() {
+  @Override
+  public Casework casework() {
     return new Casework(db.store(), cache(), () -> now);
-  }
-
-  TenantUser user(String person) {
-    return new TenantUser(db.here(), new PersonId(person));
   }
 
   static OrganisationDetails school(String name, String location) {
@@ -114,37 +105,18 @@ record DirectoryFixture(TestStore db, Instant now, Framework framework) {
   }
 
   String refer(String person, String agency) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            agency,
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("A fall.")));
-    return done(casework().cases().refer(user(person), referral, CommandOptions.now())).reference();
+    ReferralCommand.Refer referral = Commands.refer(agency, "A fall.");
+    return refer(person, referral);
   }
 
   CaseView onCase(String reference, CaseCommand command) {
-    return done(casework().cases().execute(user("ann"), reference, command, CommandOptions.now()));
+    return onCase("ann", reference, command);
   }
 
   /** Sends and returns the emails that are due an hour later. */
   List<RenderedMail> mails() {
     MailOutbox outbox = new MailOutbox(db.store(), cache(), () -> now.plusSeconds(3600));
-    List<RenderedMail> all = new ArrayList<>();
-    for (Optional<RenderedMail> next = outbox.next(db.here());
-        next.isPresent();
-        next = outbox.next(db.here())) {
-      all.add(next.get());
-      outbox.markSent(next.get());
-    }
-    return all;
-  }
-
-  static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
+    return db.deliver(outbox);
   }
 
   /** Returns the fields that a refusal names. */

@@ -2,7 +2,7 @@ package org.candour.application.people.organisations;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.application.people.organisations.DirectoryFixture.done;
+import static org.candour.application.PanelFixture.done;
 
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package org.candour.application.people.organisations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 import static org.candour.application.people.organisations.DirectoryFixture.contact;
-import static org.candour.application.people.organisations.DirectoryFixture.done;
 import static org.candour.application.people.organisations.DirectoryFixture.refusedFields;
 import static org.candour.application.people.organisations.DirectoryFixture.school;
 
@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.Commands;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationCommand;
@@ -140,7 +140,7 @@ class OrganisationsTest {
     unit.addSchool("Hill School", "kim");
     String reference = unit.refer("jo", mill);
     unit.onCase(reference, DirectoryFixture.RECORD_REQUEST);
-    unit.onCase(reference, new AgencyCommand.NameAgencies("review-1", Set.of(mill, weir)));
+    unit.onCase(reference, Commands.nameAgencies(mill, weir));
     done(
         unit.casework()
             .returns()
@@ -156,21 +156,9 @@ class OrganisationsTest {
                     Map.of()),
                 CommandOptions.now()));
 
-    assertThat(
-            unit.casework()
-                .cases()
-                .view(unit.user("jo"), reference)
-                .orElseThrow()
-                .history()
-                .toString())
+    assertThat(unit.view("jo", reference).history().toString())
         .contains("A fall.", "Seen on Monday.");
-    assertThat(
-            unit.casework()
-                .cases()
-                .view(unit.user("sam"), reference)
-                .orElseThrow()
-                .history()
-                .toString())
+    assertThat(unit.view("sam", reference).history().toString())
         .doesNotContain("A fall.", "Seen on Monday.", mill);
     assertThat(
             unit.casework()
@@ -192,7 +180,7 @@ class OrganisationsTest {
     String mill = unit.addSchool("Mill School", "jo");
     String reference = unit.refer("ann", "council");
     unit.onCase(reference, DirectoryFixture.RECORD_REQUEST);
-    unit.onCase(reference, new AgencyCommand.NameAgencies("review-1", Set.of(mill)));
+    unit.onCase(reference, Commands.nameAgencies(mill));
     ReturnCommand choose =
         new ReturnCommand.SaveReturn(
             "review-1",
@@ -221,7 +209,7 @@ class OrganisationsTest {
     String weir = unit.addSchool("Weir School", "jo");
     String reference = unit.refer("ann", "council");
     unit.onCase(reference, DirectoryFixture.RECORD_REQUEST);
-    unit.onCase(reference, new AgencyCommand.NameAgencies("review-1", Set.of(mill, weir)));
+    unit.onCase(reference, Commands.nameAgencies(mill, weir));
 
     assertThat(List.of(mill, weir))
         .allSatisfy(

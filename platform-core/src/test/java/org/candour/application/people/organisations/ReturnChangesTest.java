@@ -2,8 +2,8 @@ package org.candour.application.people.organisations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.candour.application.PanelFixture.done;
 import static org.candour.application.people.organisations.DirectoryFixture.contact;
-import static org.candour.application.people.organisations.DirectoryFixture.done;
 import static org.candour.application.people.organisations.DirectoryFixture.refusedFields;
 
 import java.time.LocalDate;
@@ -13,13 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
-import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.FamilyCommand;
@@ -32,7 +31,6 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -103,7 +101,7 @@ class ReturnChangesTest {
     }
 
     CaseView view() {
-      return unit.casework().cases().view(unit.user("ann"), reference).orElseThrow();
+      return unit.view("ann", reference);
     }
 
     List<String> tasks() {
@@ -216,8 +214,7 @@ class ReturnChangesTest {
     done(
         people.execute(
             unit.user("ann"),
-            new AppointmentCommand.Appoint(
-                dee, "council", new HoldsPost("director"), TODAY, Optional.empty(), Map.of()),
+            Commands.appoint(dee, "council", new HoldsPost("director"), TODAY),
             CommandOptions.now()));
     unit.mails();
 
@@ -271,7 +268,7 @@ class ReturnChangesTest {
             .execute(
                 asked.unit().user("jo"),
                 asked.reference(),
-                new AccessCommand.DeclareConflict(new PersonId("jo"), "A neighbour."),
+                Commands.conflict("jo", "A neighbour."),
                 CommandOptions.now()));
     Supplier<List<String>> conflicted =
         () ->
@@ -319,14 +316,7 @@ class ReturnChangesTest {
                 done(
                     casework
                         .people()
-                        .execute(
-                            ann,
-                            new AppointmentCommand.EndAppointment(
-                                held.id(),
-                                Optional.empty(),
-                                AppointmentEvent.AppointmentEnded.Because.LEFT,
-                                Optional.empty()),
-                            CommandOptions.now())));
+                        .execute(ann, Commands.leave(held.id()), CommandOptions.now())));
 
     casework.partnerships().refreshTasks(db.here());
 

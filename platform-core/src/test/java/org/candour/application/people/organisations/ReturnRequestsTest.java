@@ -2,8 +2,8 @@ package org.candour.application.people.organisations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.candour.application.PanelFixture.done;
 import static org.candour.application.people.organisations.DirectoryFixture.contact;
-import static org.candour.application.people.organisations.DirectoryFixture.done;
 import static org.candour.application.people.organisations.DirectoryFixture.refusedFields;
 import static org.candour.application.people.organisations.DirectoryFixture.school;
 
@@ -81,10 +81,7 @@ class ReturnRequestsTest {
   }
 
   private static StepStatus.State state(DirectoryFixture unit, String reference, String step) {
-    return unit.casework()
-        .cases()
-        .view(unit.user("ann"), reference)
-        .orElseThrow()
+    return unit.view("ann", reference)
         .assessment()
         .review("review-1")
         .orElseThrow()

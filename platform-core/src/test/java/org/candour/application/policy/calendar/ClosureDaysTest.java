@@ -1,6 +1,7 @@
 package org.candour.application.policy.calendar;
 
 import static org.candour.application.PanelFixture.done;
+import static org.candour.application.PanelFixture.refusals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,33 +16,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Casework;
+import org.candour.application.CaseworkFixture;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.common.command.AccessCommand;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CalendarCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
-import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.ReviewCommand;
-import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueRow;
-import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredFramework;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.framework.Framework;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.NominatedGroupFixture;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepDeadline;
@@ -58,35 +51,14 @@ import org.junit.jupiter.api.Test;
 class ClosureDaysTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 1, 14);
 
-  private static final class Texts implements PolicyTextService {
-    @Override
-    public Map<String, ByteString> bundled() {
-      return Map.of();
-    }
-
-    @Override
-    public Framework framework(ByteString text) {
-      return NominatedGroupFixture.FRAMEWORK;
-    }
-
-    @Override
-    public WorkingCalendar calendar(String region, StoredCalendar stored) {
-      return new WorkingCalendar(
-          region, stored.version(), stored.closures(), LocalDate.of(2028, 12, 31));
-    }
-  }
-
   /** A partnership with its people, at a fixed time. */
-  private record Office(TestStore db, Instant now, ReferenceDataCache cache) {
+  private record Office(TestStore db, Instant now, ReferenceDataCache cache)
+      implements CaseworkFixture {
     static Office staffed(TestStore db) {
-      Office at = new Office(db, TestStore.NOW, new ReferenceDataCache(new Texts()));
-      InitialAppointmentService initialAppointments =
-          new InitialAppointmentService(db.store(), at.cache, () -> at.now);
-      initialAppointments.appoint(
-          db.here(),
-          List.of(
-              new InitialAppointmentService.First(
-                  "Ann Carter", appointment("ann", new HoldsPost("manager")))));
+      Office at =
+          new Office(db, TestStore.NOW, TestStore.newCache(NominatedGroupFixture.FRAMEWORK));
+      db.appointFirst(
+          at.cache, at::now, "Ann Carter", appointment("ann", new HoldsPost("manager")));
       at.knows("ben", new HoldsPost("manager"));
       at.knows("dan", new HoldsPost("director"));
       at.knows("officer", new WorksFor("council"));
@@ -94,8 +66,7 @@ class ClosureDaysTest {
     }
 
     static AppointmentCommand.Appoint appointment(String person, Holding holding) {
-      return new AppointmentCommand.Appoint(
-          new PersonId(person), "council", holding, TODAY, Optional.empty(), Map.of());
+      return Commands.appoint(new PersonId(person), "council", holding, TODAY);
     }
 
     void knows(String person, Holding holding) {
@@ -111,18 +82,13 @@ class ClosureDaysTest {
       return new Office(db, now.plus(Duration.ofDays(days)), cache);
     }
 
-    Casework casework() {
+    @Override
+    public Casework casework() {
       return new Casework(db.store(), cache, () -> now);
     }
 
-    TenantUser user(String person) {
-      return new TenantUser(db.here(), new PersonId(person));
-    }
-
     String refer() {
-      ReferralCommand.Refer referral = PanelFixture.referral("council");
-      return done(casework().cases().refer(user("ann"), referral, CommandOptions.now()))
-          .reference();
+      return refer("ann", PanelFixture.referral("council"));
     }
 
     ClosureImpact forecast(LocalDate from, LocalDate until) {
@@ -195,11 +161,6 @@ class ClosureDaysTest {
     return new CalendarCommand.CloseDays(from, until, "Staff training");
   }
 
-  private static List<String> refused(Outcome<?> outcome) {
-    return ((Outcome.Refused<?>) assertInstanceOf(Outcome.Refused.class, outcome))
-        .reasons().stream().map(Reason::message).toList();
-  }
-
   @Test
   void the_forecast_matches_the_result_for_every_case(TestStore db) {
     Office first = Office.staffed(db);
@@ -223,10 +184,7 @@ class ClosureDaysTest {
     assertEquals(0, at.recalculate(), "each once");
     String moved = impact.moved().get(0).reference();
     assertTrue(
-        done(new Outcome.Done<>(at.casework().cases().view(at.user("ann"), moved).orElseThrow()))
-            .assessment()
-            .open()
-            .stream()
+        at.view("ann", moved).assessment().open().stream()
             .flatMap(due -> due.calculation().stream())
             .anyMatch(
                 deadlineCalculation ->
@@ -271,7 +229,7 @@ class ClosureDaysTest {
             asked.closures().all().get(0).sequence(), true, Optional.empty());
     assertEquals(
         List.of("You cannot approve your own change."),
-        refused(at.casework().closures().execute(at.user("ann"), yes, CommandOptions.now())));
+        refusals(at.casework().closures().execute(at.user("ann"), yes, CommandOptions.now())));
     Set<String> before = at.rows();
     at.does("ben", yes);
     assertEquals(1, at.recalculate());
@@ -288,7 +246,7 @@ class ClosureDaysTest {
             at.casework().closures().execute(at.user("dan"), ahead, CommandOptions.now()),
             at.casework().closures().forecastImpact(at.user("dan"), ahead))) {
       assertEquals(
-          List.of("Only the business unit can add or remove non-working days."), refused(outcome));
+          List.of("Only the business unit can add or remove non-working days."), refusals(outcome));
     }
     assertInstanceOf(
         Outcome.NotFound.class, at.casework().closures().forecastImpact(at.user("nobody"), ahead));
@@ -311,14 +269,7 @@ class ClosureDaysTest {
   void a_case_is_not_named_to_a_user_without_access(TestStore db) {
     Office at = Office.staffed(db);
     String reference = at.refer();
-    done(
-        at.casework()
-            .access()
-            .execute(
-                at.user("ben"),
-                reference,
-                new AccessCommand.DeclareConflict(new PersonId("ann"), "A cousin."),
-                CommandOptions.now()));
+    at.changeAccess("ben", reference, Commands.conflict("ann", "A cousin."));
     ClosureImpact impact = at.forecast(TODAY.plusDays(2), TODAY.plusDays(2));
     assertEquals(List.of(), impact.moved());
     assertEquals(0, impact.cases());
@@ -331,14 +282,7 @@ class ClosureDaysTest {
     CaseRow row = db.get(tx -> tx.cases().openAfter(db.here(), "", 1)).get(0);
     at.does("ann", closing(TODAY.plusDays(2), TODAY.plusDays(2)));
     assertTrue(db.asked(tx -> tx.cases().lock(db.here(), row)));
-    done(
-        at.casework()
-            .cases()
-            .execute(
-                at.user("ann"),
-                row.reference(),
-                new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))),
-                CommandOptions.now()));
+    at.onCase("ann", row.reference(), Commands.recordFact("died", true));
     assertFalse(db.asked(tx -> tx.cases().lock(db.here(), row)), "somebody wrote in it");
     assertEquals(0, at.recalculate(), "by the calendar that holds");
   }
@@ -356,24 +300,10 @@ class ClosureDaysTest {
     db.run(tx -> tx.partnerships().publish(db.here(), next));
     ReferenceDataCache cache =
         new ReferenceDataCache(
-            new PolicyTextService() {
-              @Override
-              public Map<String, ByteString> bundled() {
-                return Map.of();
-              }
-
-              @Override
-              public Framework framework(ByteString text) {
-                return text.equals(next.text())
-                    ? Northshire.inRegion("scotland", 2, next.inForceFrom())
-                    : NominatedGroupFixture.FRAMEWORK;
-              }
-
-              @Override
-              public WorkingCalendar calendar(String region, StoredCalendar stored) {
-                return new Texts().calendar(region, stored);
-              }
-            });
+            new StubPolicyTextService(
+                NominatedGroupFixture.FRAMEWORK,
+                next.text(),
+                Northshire.inRegion("scotland", 2, next.inForceFrom())));
     Map<Integer, String> regions =
         Map.of(0, "england-and-wales", 300, "scotland", 5, "england-and-wales");
     for (int days : List.of(0, 300, 5)) {

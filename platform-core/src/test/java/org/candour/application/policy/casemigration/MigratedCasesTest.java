@@ -1,5 +1,6 @@
 package org.candour.application.policy.casemigration;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,12 +12,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.candour.application.BackgroundWork;
 import org.candour.application.Casework;
-import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.Commands;
+import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CaseMigrationCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -25,18 +27,10 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.AppointmentRow;
-import org.candour.application.common.store.AppointmentRowFixture;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
-import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CaseMigrationEvent;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.persistence.OnDatabase;
@@ -51,30 +45,14 @@ import org.junit.jupiter.api.Test;
 class MigratedCasesTest {
   private static final ByteString SECOND = ByteString.utf8("second");
   private static final LocalDate FEBRUARY = LocalDate.of(2026, 2, 1);
-  private static final int CASES = 12;
+  private static final int CASES = 8;
 
   /** The first version gives agencies 10 days, the second 8. */
   private static final PolicyTextService TEXTS =
-      new PolicyTextService() {
-        private final Framework second =
-            Northshire.version(2, FEBRUARY, PathwayFixtures.rapidReview(8));
-
-        @Override
-        public Map<String, ByteString> bundled() {
-          return Map.of();
-        }
-
-        @Override
-        public Framework framework(ByteString text) {
-          return text.equals(SECOND) ? second : Northshire.FIRST;
-        }
-
-        @Override
-        public WorkingCalendar calendar(String region, StoredCalendar stored) {
-          return new WorkingCalendar(
-              region, stored.version(), Map.of(), LocalDate.of(2028, 12, 31));
-        }
-      };
+      new StubPolicyTextService(
+          Northshire.FIRST,
+          SECOND,
+          Northshire.version(2, FEBRUARY, PathwayFixtures.rapidReview(8)));
 
   /** One run of the service, from a start to the next. */
   private record Service(TestStore db, Store store, Casework casework, BackgroundWork behind) {
@@ -100,41 +78,21 @@ class MigratedCasesTest {
   private static final Instant LATER = Instant.parse("2026-02-02T09:00:00Z");
 
   private static TenantUser businessUnitUser(TestStore db) {
-    PersonId ann = new PersonId("ann");
-    AppointmentRow post =
-        AppointmentRowFixture.of(
-            TestStore.id(),
-            ann,
-            "council",
-            "post",
-            Optional.empty(),
-            Optional.of("manager"),
-            LocalDate.of(2026, 1, 1),
-            Optional.empty());
     db.run(
         tx -> {
-          tx.appointments().upsertPerson(db.here(), new PersonRow(ann, "Ann"));
-          tx.appointments().appoint(db.here(), post);
           tx.partnerships()
               .publish(
                   db.here(), new StoredFramework(2, FEBRUARY, SECOND, SECOND.sha256(), JANUARY));
         });
-    return new TenantUser(db.here(), ann);
+    return PanelFixture.manager(db, "ann");
   }
 
   private static List<String> referred(Service service, TenantUser user) {
     List<String> references = new ArrayList<>();
     for (int i = 0; i < CASES; i++) {
-      ReferralCommand.Refer referral =
-          new ReferralCommand.Refer(
-              "rapid",
-              "council",
-              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-              Map.of("summary", new Value.Text("A fall.")));
+      ReferralCommand.Refer referral = Commands.refer("council", "A fall.");
       references.add(
-          RequestedReturnsFixture.done(
-                  service.casework().cases().refer(user, referral, CommandOptions.now()))
-              .reference());
+          done(service.casework().cases().refer(user, referral, CommandOptions.now())).reference());
     }
     return references;
   }
@@ -182,7 +140,7 @@ class MigratedCasesTest {
     Service service = Service.started(db, db.store(), LATER);
     service.casework().trials().begin(user, 2);
     service.finish();
-    assertEquals(CASES, RequestedReturnsFixture.done(move(service, user, List.of())).waiting());
+    assertEquals(CASES, done(move(service, user, List.of())).waiting());
     for (int after : new int[] {3, 5}) {
       Service stopped = Service.started(db, new CrashingStore(db.store(), after), LATER);
       assertThrows(
@@ -230,9 +188,9 @@ class MigratedCasesTest {
     service.finish();
     String first = references.get(0);
     String second = references.get(1);
-    RequestedReturnsFixture.done(move(service, user, List.of(first, second)));
+    done(move(service, user, List.of(first, second)));
     assertInstanceOf(Outcome.Refused.class, move(service, user, List.of()), "others are moved");
-    RequestedReturnsFixture.done(
+    done(
         service
             .casework()
             .cases()

@@ -17,8 +17,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -30,10 +30,6 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.RefusalEntry;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.AppointmentRow;
-import org.candour.application.common.store.AppointmentRowFixture;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.RefusalRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredEntry;
@@ -107,7 +103,7 @@ class RefusalLogQueryTest {
   @Test
   void does_not_record_a_case_reference_that_was_only_typed(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
+    TenantUser ann = db.user("ann");
     asked
         .casework()
         .cases()
@@ -131,11 +127,7 @@ class RefusalLogQueryTest {
         all.add(
             () ->
                 node.cases()
-                    .execute(
-                        RequestedReturnsFixture.user(db, "ben"),
-                        asked.reference(),
-                        MORE_TIME,
-                        CommandOptions.now()));
+                    .execute(db.user("ben"), asked.reference(), MORE_TIME, CommandOptions.now()));
       }
       for (Future<Outcome<?>> future : threads.invokeAll(all)) {
         assertInstanceOf(Outcome.Refused.class, future.get());
@@ -148,8 +140,7 @@ class RefusalLogQueryTest {
   }
 
   private static Casework node(Store store) {
-    return new Casework(
-        store, new ReferenceDataCache(new StubPolicyTextService()), () -> TestStore.NOW);
+    return new Casework(store, TestStore.newCache(), () -> TestStore.NOW);
   }
 
   @Test
@@ -172,11 +163,7 @@ class RefusalLogQueryTest {
           Outcome.Refused.class,
           casework
               .cases()
-              .execute(
-                  RequestedReturnsFixture.user(db, "ben"),
-                  asked.reference(),
-                  MORE_TIME,
-                  CommandOptions.now()));
+              .execute(db.user("ben"), asked.reference(), MORE_TIME, CommandOptions.now()));
     }
     assertEquals(1, refusals(db).size());
   }
@@ -185,35 +172,14 @@ class RefusalLogQueryTest {
   class Is_read {
     private static Optional<ListRows.Page<RefusedCommandView>> page(
         RequestedReturnsFixture asked, String person, int number) {
-      return asked
-          .casework()
-          .auditTrail()
-          .refusals(RequestedReturnsFixture.user(asked.db(), person), number);
-    }
-
-    private static void appoint(TestStore db, String person, String kind, String holding) {
-      PersonId id = new PersonId(person);
-      AppointmentRow row =
-          AppointmentRowFixture.of(
-              TestStore.id(),
-              id,
-              "council",
-              kind,
-              Optional.empty(),
-              Optional.of(holding).filter(h -> !h.isEmpty()),
-              LocalDate.of(2026, 1, 1),
-              Optional.empty());
-      db.run(
-          tx -> {
-            tx.appointments().upsertPerson(db.here(), new PersonRow(id, person));
-            tx.appointments().appoint(db.here(), row);
-          });
+      return asked.casework().auditTrail().refusals(asked.db().user(person), number);
     }
 
     @Test
     void only_by_the_business_unit_and_the_scrutineer(TestStore db) {
-      appoint(db, "sue", "post", "scrutineer");
-      appoint(db, "clerk", "agency", "");
+      PanelFixture panel = new PanelFixture(db, TestStore.NOW);
+      panel.appoint("sue", "council", "post", Optional.of("scrutineer"));
+      panel.appoint("clerk", "council", "agency", Optional.empty());
       RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
       asked.does("ben", MORE_TIME, CommandOptions.now());
       for (String person : List.of("ann", "sue")) {
@@ -236,7 +202,7 @@ class RefusalLogQueryTest {
           .casework()
           .access()
           .execute(
-              RequestedReturnsFixture.user(db, "ben"),
+              db.user("ben"),
               asked.reference(),
               new AccessCommand.DeclareConflict(ann, "They are related."),
               CommandOptions.now());

@@ -38,7 +38,7 @@ class TreeHeadSignerTest {
   }
 
   private static List<SignedTreeHead> databaseHeads(TestStore db, AuditTrailFixture ledger) {
-    return db.get(tx -> tx.repository(TreeHeadRepository.class).after(ledger.partnership, 0, 100));
+    return db.repository(TreeHeadRepository.class).after(ledger.partnership, 0, 100);
   }
 
   @Test
@@ -90,7 +90,7 @@ class TreeHeadSignerTest {
         ledger.key.publicKey().id(), ledger.signHead().signed().orElseThrow().head().key());
     assertEquals(
         Set.of(old, ledger.key.publicKey()),
-        Set.copyOf(db.get(tx -> tx.repository(TreeHeadRepository.class).keys(ledger.partnership))));
+        Set.copyOf(db.repository(TreeHeadRepository.class).keys(ledger.partnership)));
     assertTrue(ledger.signing().keys().contains(old));
     assertEquals(List.of(), ledger.check().faults());
   }
@@ -100,10 +100,8 @@ class TreeHeadSignerTest {
       throws IOException {
     AuditTrailFixture ledger = AuditTrailFixture.on(db);
     VerificationKey verificationKey = SigningKey.generate().publicKey();
-    db.run(
-        tx ->
-            tx.repository(TreeHeadRepository.class)
-                .addKey(ledger.partnership, verificationKey, AuditTrailFixture.BEGAN));
+    db.repository(TreeHeadRepository.class)
+        .addKey(ledger.partnership, verificationKey, AuditTrailFixture.BEGAN);
     ledger.facts(ledger.first(), "Lee");
     ledger.signHead();
     String keys = Files.readString(ledger.folder.keys(ledger.partnership.value()));

@@ -3,6 +3,8 @@ package org.candour.application.records.retention;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
+import static org.candour.application.PanelFixture.refusals;
+import static org.candour.persistence.TestStore.FILES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,14 +21,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.CaseworkFixture;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.links.CaseLinkService;
 import org.candour.application.common.command.AccessCommand;
@@ -40,7 +42,6 @@ import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
-import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.ReviewCommand;
@@ -56,20 +57,16 @@ import org.candour.application.common.store.minutes.DraftMinutesRepository;
 import org.candour.application.common.store.minutes.MinutesTextRow;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesService;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.records.erasure.StoredData;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.CaseLinkEvent;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.pathway.RetentionRules.RetentionPeriod;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
@@ -98,14 +95,12 @@ class RetentionRulesTest {
           Optional.of(new RetentionPeriod(6, List.of(), RULE)),
           Optional.of(new RetentionPeriod(12, List.of(), RULE)),
           Optional.of(new RetentionPeriod(36, List.of(), RULE)));
-  private static final FileStorageConfig VAULT =
-      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
   private static final RetentionCommand.EraseRecord ERASE = new RetentionCommand.EraseRecord();
   private static final String FIRST_DAY = "2026-01-14";
   private static final String PAST = "2028-02-03";
 
   /** The business unit at noon on a given day. */
-  private record Unit(TestStore db, Instant now, RetentionRules policy) {
+  private record Unit(TestStore db, Instant now, RetentionRules policy) implements CaseworkFixture {
     static Unit on(TestStore db, String day) {
       return new Unit(db, Instant.parse(day + "T12:00:00Z"), POLICY);
     }
@@ -114,16 +109,13 @@ class RetentionRulesTest {
       return db.cache(Northshire.retaining(policy));
     }
 
-    Casework casework() {
+    @Override
+    public Casework casework() {
       return new Casework(db.store(), policies(), () -> now);
     }
 
     TenantUser user() {
       return user("manager");
-    }
-
-    TenantUser user(String person) {
-      return new TenantUser(db.here(), new PersonId(person));
     }
 
     RetainedRecordId.Case refers() {
@@ -142,9 +134,7 @@ class RetentionRulesTest {
     }
 
     void ends(RetainedRecordId.Case of) {
-      CaseCommand look =
-          new ProgressCommand.DoStep(
-              "review-1", "look", Optional.empty(), Optional.empty(), Map.of());
+      CaseCommand look = Commands.doStep("look");
       done(records(of, look));
     }
 
@@ -168,7 +158,7 @@ class RetentionRulesTest {
       IncomingFile file =
           new IncomingFile("Quill.txt", new ByteArrayInputStream("A note.".getBytes(UTF_8)));
       done(
-          new AttachmentService(db.store(), policies(), () -> now, VAULT)
+          new AttachmentService(db.store(), policies(), () -> now, FILES)
               .attach(user(), target, file, CommandOptions.now()));
     }
 
@@ -210,11 +200,6 @@ class RetentionRulesTest {
     }
   }
 
-  private static List<String> refused(Outcome<?> outcome) {
-    Outcome.Refused<?> refused = assertInstanceOf(Outcome.Refused.class, outcome);
-    return refused.reasons().stream().map(Reason::message).toList();
-  }
-
   /** A case that ended on 2 February 2026. */
   private static RetainedRecordId.Case ended(TestStore db) {
     PanelFixture.appointed(db);
@@ -233,17 +218,17 @@ class RetentionRulesTest {
         List.of(
             "It must be kept until 2 February 2028: 2 years after the case ended on 2"
                 + " February 2026."),
-        refused(last.does(otherCase, ERASE)));
+        refusals(last.does(otherCase, ERASE)));
 
     Unit next = Unit.on(db, PAST);
     assertEquals(List.of(otherCase), next.past());
     assertEquals(
         List.of("The case has not ended: a task or action is still open."),
-        refused(next.does(goesOn, ERASE)));
+        refusals(next.does(goesOn, ERASE)));
     done(next.does(otherCase, ERASE));
     assertEquals(List.of(), next.past());
     assertEquals(
-        List.of("It was erased on 3 February 2028."), refused(next.does(otherCase, ERASE)));
+        List.of("It was erased on 3 February 2028."), refusals(next.does(otherCase, ERASE)));
   }
 
   @Test
@@ -261,7 +246,7 @@ class RetentionRulesTest {
     assertEquals(List.of(), links.view(unit.user(), erased.reference()).orElseThrow().cases());
     assertEquals(
         List.of("Case " + erased.reference() + " has been erased."),
-        refused(links.execute(unit.user(), live, link, CommandOptions.now())));
+        refusals(links.execute(unit.user(), live, link, CommandOptions.now())));
   }
 
   @Test
@@ -273,7 +258,7 @@ class RetentionRulesTest {
         List.of(
             "A retention period is not set in the policy, so this record is never due for"
                 + " disposal."),
-        refused(silent.does(otherCase, ERASE)));
+        refusals(silent.does(otherCase, ERASE)));
   }
 
   @Test
@@ -302,14 +287,14 @@ class RetentionRulesTest {
         List.of(
             "This case reached the end of its retention period and was erased on 3"
                 + " February 2028."),
-        refused(
+        refusals(
             unit.records(
                 otherCase, new ReviewCommand.RecordFacts(Map.of("name", new Value.Text("Ida"))))));
     assertEquals(
         List.of(
             "This case reached the end of its retention period and was erased on 3"
                 + " February 2028."),
-        refused(
+        refusals(
             unit.records(
                 otherCase, new CorrectionCommand.Correct(2, "name", new Value.Text("Ida")))));
     assertEquals(
@@ -326,10 +311,10 @@ class RetentionRulesTest {
     Unit early = Unit.on(db, "2026-03-02");
     assertEquals(
         List.of("Enter a reason for the legal hold."),
-        refused(early.does(otherCase, new RetentionCommand.PlaceHold(" "))));
+        refusals(early.does(otherCase, new RetentionCommand.PlaceHold(" "))));
     assertEquals(
         List.of("This record is not under a legal hold."),
-        refused(early.does(otherCase, new RetentionCommand.LiftHold("No."))));
+        refusals(early.does(otherCase, new RetentionCommand.LiftHold("No."))));
     RetentionView held =
         done(early.does(otherCase, new RetentionCommand.PlaceHold("The Quill inquest.")));
     assertEquals(Optional.of(new RetentionView.Hold("manager", "The Quill inquest.")), held.hold());
@@ -339,13 +324,10 @@ class RetentionRulesTest {
     assertEquals(List.of(), unit.past());
     List<String> onHold =
         List.of("The case has been under a legal hold since 2 March 2026, so it cannot be erased.");
-    assertEquals(onHold, refused(unit.does(otherCase, ERASE)));
-    ErasureCommand.Erase erase =
-        new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(2, "name")), "Asked.");
-    assertEquals(onHold, refused(unit.records(otherCase, erase)));
-    refused(
-        unit.records(
-            otherCase, new CorrectionCommand.Correct(5, "withdrawn", new Value.YesNo(true))));
+    assertEquals(onHold, refusals(unit.does(otherCase, ERASE)));
+    ErasureCommand.Erase erase = Commands.erase(2, "name", "Asked.");
+    assertEquals(onHold, refusals(unit.records(otherCase, erase)));
+    refusals(unit.records(otherCase, Commands.withdraw(5)));
 
     done(unit.does(otherCase, new RetentionCommand.LiftHold("The Quill inquest is over.")));
     assertEquals(List.of(), unit.list().held());
@@ -360,13 +342,13 @@ class RetentionRulesTest {
     Unit unit = Unit.on(db, PAST);
     RetentionService retention = unit.casework().retention();
     new PanelFixture(db, TestStore.NOW).holds("scrutineer", "council");
-    new PanelFixture(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
+    PanelFixture.manager(db, "other");
     TenantUser scrutineer = unit.user("scrutineer");
     assertEquals(Optional.empty(), retention.list(scrutineer));
     assertEquals(Optional.empty(), retention.view(scrutineer, otherCase));
     assertEquals(
         "Only the business unit can place legal holds and erase records.",
-        refused(retention.execute(scrutineer, otherCase, ERASE, CommandOptions.now())).get(0));
+        refusals(retention.execute(scrutineer, otherCase, ERASE, CommandOptions.now())).get(0));
 
     TenantUser other = unit.user("other");
     AccessCommand conflict = new AccessCommand.DeclareConflict(other.person(), "A neighbour.");
@@ -387,15 +369,9 @@ class RetentionRulesTest {
   private static RetainedRecordId.Person left(TestStore db) {
     Unit first = Unit.on(db, FIRST_DAY);
     AppointmentCommand.Appoint manages =
-        new AppointmentCommand.Appoint(
-            first.user().person(),
-            "council",
-            new HoldsPost("manager"),
-            LocalDate.parse(FIRST_DAY),
-            Optional.empty(),
-            Map.of());
-    new InitialAppointmentService(db.store(), first.policies(), first::now)
-        .appoint(db.here(), List.of(new InitialAppointmentService.First("Mo Hall", manages)));
+        Commands.appoint(
+            first.user().person(), "council", new HoldsPost("manager"), LocalDate.parse(FIRST_DAY));
+    db.appointFirst(first.policies(), first::now, "Mo Hall", manages);
     PersonId una = new PersonId("una");
     first.execute(new PersonCommand.NamePerson(una, "Una Thorn", Optional.of("thorn@example.org")));
     first.execute(new PersonCommand.NamePerson(una, "Una Thorn-Reed", Optional.empty()));
@@ -421,7 +397,7 @@ class RetentionRulesTest {
         List.of(
             "It must be kept until 2 February 2029: 3 years after their leaving date, 2"
                 + " February 2026."),
-        refused(last.does(una, ERASE)));
+        refusals(last.does(una, ERASE)));
 
     Unit next = Unit.on(db, "2029-02-03");
     assertEquals(List.of(una), next.past());
@@ -445,7 +421,7 @@ class RetentionRulesTest {
         List.of(
             "This person’s record has been under a legal hold since 3 February 2029, so it"
                 + " cannot be erased.");
-    assertEquals(onHold, refused(unit.does(una, ERASE)));
+    assertEquals(onHold, refusals(unit.does(una, ERASE)));
     long named =
         unit
                 .casework()
@@ -460,11 +436,10 @@ class RetentionRulesTest {
                 .orElseThrow()
                 .sequence()
             - 2;
-    ErasureCommand.Erase erase =
-        new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(named, "name")), "Asked.");
+    ErasureCommand.Erase erase = Commands.erase(named, "name", "Asked.");
     assertEquals(
         onHold,
-        refused(unit.casework().people().execute(unit.user(), erase, CommandOptions.now())));
+        refusals(unit.casework().people().execute(unit.user(), erase, CommandOptions.now())));
 
     done(unit.does(una, new RetentionCommand.LiftHold("It is over.")));
     assertEquals(List.of(una), unit.past());
@@ -472,7 +447,7 @@ class RetentionRulesTest {
     assertEquals(List.of(), unit.past());
     assertEquals(
         List.of("This person has not left: one of their roles has no end date."),
-        refused(unit.does(una, ERASE)));
+        refusals(unit.does(una, ERASE)));
 
     new PanelFixture(db, TestStore.NOW).holds("scrutineer", "council");
     RetentionService retention = unit.casework().retention();
@@ -511,7 +486,7 @@ class RetentionRulesTest {
             then.user().person(),
             then.now(),
             ByteString.utf8("More Tea"));
-    db.run(tx -> tx.repository(DraftMinutesRepository.class).put(db.here(), unsent));
+    db.repository(DraftMinutesRepository.class).put(db.here(), unsent);
     String item =
         db.store()
             .inTransaction(
@@ -528,19 +503,18 @@ class RetentionRulesTest {
             .item();
     long sent =
         db.store().inTransaction(tx -> tx.journals().of(db.here(), Ids.ofBody("panel")).size());
-    ErasureCommand.Erase note =
-        new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(sent, item)), "Asked.");
+    ErasureCommand.Erase note = Commands.erase(sent, item, "Asked.");
     done(then.does(otherCase, new RetentionCommand.PlaceHold("An inquest.")));
     assertEquals(
         List.of(
             "The case has been under a legal hold since 2 February 2026, so it cannot be"
                 + " erased."),
-        refused(
+        refusals(
             then.casework()
                 .meetings()
                 .execute(then.user(), "panel", decided.meeting(), note, CommandOptions.now())));
     done(then.does(otherCase, new RetentionCommand.LiftHold("It is over.")));
-    new PanelFixture(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
+    PanelFixture.manager(db, "other");
     TenantUser other = then.user("other");
     AccessCommand conflict = new AccessCommand.DeclareConflict(other.person(), "A neighbour.");
     done(
@@ -549,29 +523,23 @@ class RetentionRulesTest {
             .execute(other, otherCase.reference(), conflict, CommandOptions.now()));
     assertEquals(
         List.of("That item is not on the agenda, or you do not have access to it."),
-        refused(
+        refusals(
             then.casework()
                 .meetings()
                 .execute(other, "panel", decided.meeting(), note, CommandOptions.now())));
-    CommandOptions why =
-        new CommandOptions(
-            EntryBasis.ACT,
-            Optional.empty(),
-            Optional.of("Twice."),
-            Optional.empty(),
-            Optional.empty());
+    CommandOptions why = Commands.because("Twice.");
     CaseCommand mistake = new ReviewCommand.SetAside(Optional.empty(), "Sent twice.");
     done(then.casework().cases().execute(then.user(), otherCase.reference(), mistake, why));
-    assertTrue(refused(then.does(meeting, ERASE)).get(0).contains("1 year after the meeting on"));
+    assertTrue(refusals(then.does(meeting, ERASE)).get(0).contains("1 year after the meeting on"));
 
     Unit unit = Unit.on(db, PAST);
     assertEquals(List.of(otherCase, meeting), unit.past());
     done(unit.does(meeting, new RetentionCommand.PlaceHold("An inquiry.")));
     assertTrue(
-        refused(unit.does(meeting, ERASE))
+        refusals(unit.does(meeting, ERASE))
             .get(0)
             .startsWith("The meeting has been under a legal hold"));
-    assertTrue(refused(unit.does(otherCase, ERASE)).get(0).contains("Notes about this case"));
+    assertTrue(refusals(unit.does(otherCase, ERASE)).get(0).contains("Notes about this case"));
     done(unit.does(meeting, new RetentionCommand.LiftHold("The inquiry is over.")));
 
     done(unit.does(meeting, ERASE));
@@ -601,13 +569,7 @@ class RetentionRulesTest {
     done(
         minutes.execute(
             unit.user("director"), "panel", decided.meeting(), comment, CommandOptions.now()));
-    CommandOptions why =
-        new CommandOptions(
-            EntryBasis.ACT,
-            Optional.empty(),
-            Optional.of("Twice."),
-            Optional.empty(),
-            Optional.empty());
+    CommandOptions why = Commands.because("Twice.");
     done(
         unit.casework()
             .cases()
@@ -685,7 +647,7 @@ class RetentionRulesTest {
       TestStore db) {
     DecidedCase decided = commentedOn(db);
     Unit unit = Unit.on(db, PAST);
-    new PanelFixture(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
+    PanelFixture.manager(db, "other");
     TenantUser other = unit.user("other");
     Casework casework = unit.casework();
     ErasureScope meeting = new ErasureScope.Meeting("panel", decided.meeting());
@@ -717,9 +679,7 @@ class RetentionRulesTest {
         .doesNotContain("called Ida");
     assertThat(casework.erasure().list(other, meeting).orElseThrow().items()).isEmpty();
     ErasureCommand.Erase bySequence =
-        new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(comment.sequence().orElseThrow(), "reason")),
-            "Asked.");
+        Commands.erase(comment.sequence().orElseThrow(), "reason", "Asked.");
     assertThat(
             casework
                 .meetings()
@@ -761,19 +721,11 @@ class RetentionRulesTest {
                         && status.appointment().until().isEmpty())
             .findFirst()
             .orElseThrow();
-    db.run(
-        tx ->
-            tx.repository(ProvisioningRepository.class)
-                .recordClosing(
-                    db.here(), new ClosingRow(1, true, unit.now(), unit.user().person())));
+    db.repository(ProvisioningRepository.class)
+        .recordClosing(db.here(), new ClosingRow(1, true, unit.now(), unit.user().person()));
     assertThat(unit.casework().partnerships().resolveCaller(unit.user("una"))).isPresent();
 
-    unit.execute(
-        new AppointmentCommand.EndAppointment(
-            appointment.id(),
-            Optional.empty(),
-            AppointmentEvent.AppointmentEnded.Because.LEFT,
-            Optional.empty()));
+    unit.execute(Commands.leave(appointment.id()));
     assertThat(unit.casework().partnerships().resolveCaller(unit.user("una"))).isEmpty();
     long end = db.get(tx -> tx.journals().of(db.here(), Ids.ofPartnership(db.here()))).size();
     for (PeopleCommand givesAccess :
@@ -785,11 +737,7 @@ class RetentionRulesTest {
     }
 
     done(unit.does(ended, new RetentionCommand.LiftHold("It is over.")));
-    done(
-        unit.records(
-            ended,
-            new ErasureCommand.Erase(
-                List.of(new ErasureCommand.Erase.Answer(2, "name")), "Asked.")));
+    done(unit.records(ended, Commands.erase(2, "name", "Asked.")));
     done(unit.does(ended, ERASE));
     assertThat(unit.left("Quill")).isEmpty();
     assertThat(unit.left("A fall")).isEmpty();

@@ -1,6 +1,7 @@
 package org.candour.application.records.subjectaccess;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
-import org.candour.application.PanelFixture;
+import org.candour.application.Commands;
 import org.candour.application.RestrictableReturn;
 import org.candour.application.SearchScenario;
 import org.candour.application.Siblings;
@@ -291,18 +292,13 @@ class RedactedCopyTest {
   void and_an_erasure_keep_ordinary_words(TestStore db) {
     SearchScenario at = SearchScenario.on(db);
     Siblings family = Siblings.in(at.panel(), Northshire.FIRST, at.reference());
-    family.execute(
-        new FamilyCommand.AddRelative(
-            Map.of("name", text("May Young"), "relationship", new Value.Choice("sister"))));
-    family.execute(
-        new FamilyCommand.AddRelative(
-            Map.of("name", text("Not known"), "relationship", new Value.Choice("father"))));
+    family.execute(Commands.addRelative("May Young", "sister"));
+    family.execute(Commands.addRelative("Not known", "father"));
     String ordinary = "The young baby was not seen in May 2026, and may be unwell.";
     var note =
         new NoteCommand.AddCaseNote(
             ordinary + " We saw May Young, then May. Then came Young Carers.");
-    PanelFixture.done(
-        at.casework().sharedNotes().add(at.manager(), at.reference(), note, CommandOptions.now()));
+    done(at.casework().sharedNotes().add(at.manager(), at.reference(), note, CommandOptions.now()));
     at.conflictedColleague(at.reference());
     Request evie = request(family, "Evie Hartwell", "2023-05-14");
     List<String> suggested =
@@ -357,7 +353,7 @@ class RedactedCopyTest {
             .items()
             .get(0)
             .id();
-    PanelFixture.done(
+    done(
         erasure.erase(
             dean.user(),
             scope,
@@ -401,7 +397,7 @@ class RedactedCopyTest {
             .findFirst()
             .orElseThrow()
             .sequence();
-    PanelFixture.done(
+    done(
         at.casework()
             .cases()
             .execute(

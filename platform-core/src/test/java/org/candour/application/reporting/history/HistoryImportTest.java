@@ -27,7 +27,6 @@ import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFTable;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.Outcome;
@@ -39,7 +38,6 @@ import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.request.QueryRunner;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastItem.Kind;
 import org.candour.application.common.store.history.PastReview;
@@ -80,8 +78,7 @@ class HistoryImportTest {
   @BeforeEach
   void importTracker(TestStore db) throws UnreadableTableException {
     panel = PanelFixture.appointed(db);
-    new InitialAppointmentService(
-            db.store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now)
+    new InitialAppointmentService(db.store(), TestStore.newCache(), panel::now)
         .backfillJournal(db.here());
     save(REVIEWS, csv(TRACKER), Map.of(new ColumnText("type", ""), "rapid"));
   }
@@ -127,8 +124,7 @@ class HistoryImportTest {
   }
 
   private ReviewSummaries summaries(String person) {
-    return new QueryRunner(
-            panel.db().store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now)
+    return new QueryRunner(panel.db().store(), TestStore.newCache(), panel::now)
         .read(panel.user(person), request -> new ReviewSummaryQuery(request).read())
         .orElseThrow();
   }

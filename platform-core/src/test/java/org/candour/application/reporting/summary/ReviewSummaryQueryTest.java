@@ -12,18 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.request.QueryRunner;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.journal.ActionPlanEvent;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.CaseSummary;
 import org.candour.engine.summary.ReviewSummary;
@@ -39,10 +35,7 @@ class ReviewSummaryQueryTest {
   private static final LocalDate AGREED = LondonTime.dayOf(TestStore.NOW);
 
   private static String caseWithAction(PanelFixture panel) {
-    ReferralCommand.Refer referral = PanelFixture.referral("police");
-    String reference =
-        done(panel.casework().cases().refer(panel.user("officer"), referral, CommandOptions.now()))
-            .reference();
+    String reference = panel.refer("officer", PanelFixture.referral("police"));
     panel.onCase(
         "manager",
         reference,
@@ -58,8 +51,7 @@ class ReviewSummaryQueryTest {
   }
 
   private static ReviewSummaries read(PanelFixture panel, String person) {
-    return new QueryRunner(
-            panel.db().store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now)
+    return new QueryRunner(panel.db().store(), TestStore.newCache(), panel::now)
         .read(panel.user(person), request -> new ReviewSummaryQuery(request).read())
         .orElseThrow();
   }
@@ -106,8 +98,7 @@ class ReviewSummaryQueryTest {
     db.run(tx -> HistoryRows.settle(tx, db.here(), id));
     Function<LocalDate, List<String>> since =
         day ->
-            new QueryRunner(
-                    db.store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now)
+            new QueryRunner(db.store(), TestStore.newCache(), panel::now)
                     .read(
                         panel.user("manager"),
                         request -> new ReviewSummaryQuery(request).readSince(day))
@@ -126,11 +117,7 @@ class ReviewSummaryQueryTest {
     String id = db.openCase(db.here());
     YearMonth month = YearMonth.from(HistoryRows.DAY);
     Supplier<SummaryRepository.Timeliness> tally =
-        () ->
-            db.get(
-                tx ->
-                    tx.repository(SummaryRepository.class)
-                        .settledTimeliness(db.here(), month, month));
+        () -> db.repository(SummaryRepository.class).settledTimeliness(db.here(), month, month);
 
     db.run(tx -> HistoryRows.settle(tx, db.here(), id));
     db.run(tx -> HistoryRows.settle(tx, db.here(), id));
@@ -155,15 +142,7 @@ class ReviewSummaryQueryTest {
     assertThat(read(panel, "nurse").canOpen(review)).isTrue();
     assertThat(read(panel, "teacher").access(review)).isEqualTo(ReviewSummaries.Access.COUNTED);
 
-    done(
-        panel
-            .casework()
-            .access()
-            .execute(
-                panel.user("manager"),
-                reference,
-                new AccessCommand.DeclareConflict(new PersonId("nurse"), "A neighbour."),
-                CommandOptions.now()));
+    panel.changeAccess("manager", reference, Commands.conflict("nurse", "A neighbour."));
 
     assertThat(read(panel, "nurse").access(review)).isEqualTo(ReviewSummaries.Access.CONFLICT);
     assertThat(read(panel, "nurse").canSee(review)).isFalse();

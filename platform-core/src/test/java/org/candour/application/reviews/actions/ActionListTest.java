@@ -12,16 +12,13 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.store.AppointmentRow;
-import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
@@ -48,13 +45,7 @@ class ActionListTest {
     }
 
     static Agreed in(PanelFixture panel) {
-      ReferralCommand.Refer referral = PanelFixture.referral("police");
-      String reference =
-          done(panel
-                  .casework()
-                  .cases()
-                  .refer(panel.user("officer"), referral, CommandOptions.now()))
-              .reference();
+      String reference = panel.refer("officer", PanelFixture.referral("police"));
       Agreed all = new Agreed(panel, reference);
       panel.onCase(
           "manager",
@@ -150,12 +141,8 @@ class ActionListTest {
     PanelFixture panel = new PanelFixture(db, TestStore.NOW.plus(Duration.ofDays(20)));
     panel.appoint("successor", "council", "post", Optional.of("manager"));
     for (String person : List.of("officer", "manager")) {
-      var conflict = new AccessCommand.DeclareConflict(new PersonId(person), "A neighbour.");
-      done(
-          panel
-              .casework()
-              .access()
-              .execute(panel.user("successor"), all.reference(), conflict, CommandOptions.now()));
+      var conflict = Commands.conflict(person, "A neighbour.");
+      panel.changeAccess("successor", all.reference(), conflict);
     }
     Agreed later = new Agreed(panel, all.reference());
     ActionSearchCriteria overdue = new ActionSearchCriteria("", "", ProgressFilter.OVERDUE, "");
@@ -188,22 +175,7 @@ class ActionListTest {
     ActionView named = all.action("manager", "action-3").orElseThrow();
     assertEquals(named.name(teacher) + ", " + named.owner(), named.ownerName());
 
-    db.run(
-        tx -> {
-          AppointmentRow row = tx.appointments().of(db.here(), teacher).get(0);
-          tx.appointments()
-              .change(
-                  db.here(),
-                  AppointmentRowFixture.of(
-                      row.id(),
-                      row.person(),
-                      row.agency(),
-                      row.kind(),
-                      row.body(),
-                      row.holding(),
-                      row.from(),
-                      Optional.of(row.from())));
-        });
+    db.endAppointments("teacher", LocalDate.of(2026, 1, 1));
 
     assertEquals(List.of("action-1", "action-3"), all.ownOf("head"));
     assertEquals(named.owner(), all.action("manager", "action-3").orElseThrow().ownerName());
@@ -231,8 +203,7 @@ class ActionListTest {
     first.panel().appoint("deputy", "council", "post", Optional.of("manager"));
     assertTrue(statementsOfList(first, "deputy") <= forOne + 1);
     for (Agreed other : others) {
-      String id =
-          db.get(tx -> tx.cases().byReference(db.here(), other.reference())).orElseThrow().id();
+      String id = db.caseId(other.reference());
       assertTrue(
           db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
               .anyMatch(row -> row.kind() == ReadKind.ACTIONS));
@@ -253,7 +224,7 @@ class ActionListTest {
     ListRows.WorkRow action = all.listed("teacher").get(0);
     assertEquals("Ring the police on the same day.", action.stepName());
     assertEquals("Case " + all.reference(), action.title());
-    String id = db.get(tx -> tx.cases().byReference(db.here(), all.reference())).orElseThrow().id();
+    String id = db.caseId(all.reference());
     assertTrue(
         db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
             .anyMatch(row -> row.person().equals(new PersonId("teacher")) && !row.refused()),
@@ -315,7 +286,7 @@ class ActionListTest {
         0,
         all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.OVERDUE, "")).size());
     assertEquals(1, all.seenBy("teacher", ActionSearchCriteria.open()).size());
-    String id = db.get(tx -> tx.cases().byReference(db.here(), all.reference())).orElseThrow().id();
+    String id = db.caseId(all.reference());
     assertTrue(
         db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
             .anyMatch(

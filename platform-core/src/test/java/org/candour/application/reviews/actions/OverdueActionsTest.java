@@ -8,11 +8,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
@@ -20,7 +19,6 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
@@ -59,19 +57,13 @@ class OverdueActionsTest {
     for (String person : List.of("teacher", "nurse", "director")) {
       PersonRow known =
           new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org"));
-      db.run(tx -> tx.appointments().upsertPerson(db.here(), known));
+      db.savePerson(known);
     }
     ReferenceDataCache cache =
-        new ReferenceDataCache(
-            new StubPolicyTextService(
-                Northshire.notifying("records", new Owner.HolderOf("nurse", "Designated Nurse"))));
+        TestStore.newCache(
+            Northshire.notifying("records", new Owner.HolderOf("nurse", "Designated Nurse")));
     Casework casework = new Casework(db.store(), cache, () -> TestStore.NOW);
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid",
-            "police",
-            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-            Map.of("summary", new Value.Text("Alex fell.")));
+    ReferralCommand.Refer referral = Commands.refer("police", "Alex fell.");
     String reference =
         done(casework.cases().refer(panel.user("officer"), referral, CommandOptions.now()))
             .reference();

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.Families;
 import org.candour.application.common.command.CaseCommand;
@@ -22,7 +21,6 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailItem;
 import org.candour.application.messaging.mail.MailOutbox;
@@ -45,7 +43,7 @@ class ContactServiceTest {
   private record Scenario(Casework casework, TenantUser unit, String reference) {
     static Scenario on(TestStore db) {
       Casework casework = RequestedReturnsFixture.referred(db).casework();
-      TenantUser unit = RequestedReturnsFixture.user(db, "ann");
+      TenantUser unit = db.user("ann");
       Value yes = new Value.YesNo(true);
       ReferralCommand.Refer referral =
           new ReferralCommand.Refer(
@@ -191,7 +189,7 @@ class ContactServiceTest {
   void is_found_by_an_agency_contact_only_once_they_are_named_as_the_lead(TestStore db) {
     new PanelFixture(db, TestStore.NOW).appoint("officer", "police", "agency", Optional.empty());
     Scenario scenario = Scenario.on(db);
-    TenantUser officer = RequestedReturnsFixture.user(db, "officer");
+    TenantUser officer = db.user("officer");
     assertThat(scenario.casework().contacts().view(officer, scenario.reference())).isEmpty();
 
     scenario.execute(new ContactCommand.NameFamilyContact(officer.person()));
@@ -215,21 +213,14 @@ class ContactServiceTest {
   void emails_the_person_who_is_named_as_the_lead(TestStore db) {
     new PanelFixture(db, TestStore.NOW).appoint("officer", "police", "agency", Optional.empty());
     PersonId officer = new PersonId("officer");
-    db.run(
-        tx ->
-            tx.appointments()
-                .upsertPerson(
-                    db.here(),
-                    new PersonRow(officer, "Officer", Optional.of("officer@example.org"))));
+    db.savePerson(new PersonRow(officer, "Officer", Optional.of("officer@example.org")));
     Scenario scenario = Scenario.on(db);
 
     scenario.execute(new ContactCommand.NameFamilyContact(officer));
 
     MailOutbox outbox =
         new MailOutbox(
-            db.store(),
-            new ReferenceDataCache(new StubPolicyTextService()),
-            () -> TestStore.NOW.plus(Duration.ofHours(1)));
+            db.store(), TestStore.newCache(), () -> TestStore.NOW.plus(Duration.ofHours(1)));
     assertThat(outbox.next(db.here()).orElseThrow().items())
         .extracting(MailItem::subject)
         .contains("You are the family contact (" + scenario.reference() + ")");

@@ -7,12 +7,12 @@ import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.Commands;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
-import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -63,14 +63,7 @@ class CopiedTextTest {
   @Test
   void stops_the_signer_after_a_death_until_it_is_included_and_checked(TestStore db) {
     written(db);
-    at.onCase(
-        "manager",
-        new FamilyCommand.AddRelative(
-            Map.of(
-                "name",
-                new Value.Text("Jonah Reed"),
-                "relationship",
-                new Value.Choice("brother"))));
+    at.onCase("manager", Commands.addRelative("Jonah Reed", "brother"));
     long first = at.submit();
     at.onCase(
         "manager",
@@ -177,7 +170,7 @@ class CopiedTextTest {
   }
 
   private void recordAbuse(boolean known) {
-    at.onCase("manager", new ReviewCommand.RecordFacts(Map.of("abuse", new Value.YesNo(known))));
+    at.onCase("manager", Commands.recordFact("abuse", known));
   }
 
   private Map<String, Need> needs() {

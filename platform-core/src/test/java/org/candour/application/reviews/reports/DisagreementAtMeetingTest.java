@@ -6,17 +6,13 @@ import static org.candour.application.PanelFixture.done;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
-import org.candour.application.common.command.NewMeetingCommand;
-import org.candour.application.common.command.ReviewCommand;
-import org.candour.domain.body.AttendanceClass;
-import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.Disagreement;
 import org.candour.domain.quorum.vote.Ballot;
@@ -44,35 +40,15 @@ class DisagreementAtMeetingTest {
     PanelFixture before = PanelFixture.appointed(db);
     before.holds("chief", "council");
     String reference = DecidedCase.referred(before);
-    before.onCase(
-        "manager",
-        reference,
-        new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(false))));
-    MeetingStatus booked =
-        done(before
-                .casework()
-                .meetings()
-                .call(
-                    before.user("manager"),
-                    new NewMeetingCommand.CallMeeting(
-                        "panel", new AtInstant(PanelFixture.TEN), MeetingMode.IN_ROOM),
-                    List.of(new AgendaCommand.ListItem(reference, "review-1", "what-next")),
-                    CommandOptions.now()))
-            .status();
+    before.onCase("manager", reference, Commands.recordFact("died", false));
+    MeetingStatus booked = done(before.book(new AtInstant(PanelFixture.TEN), reference)).status();
     PanelFixture at = before.minutes(5);
     for (String member : List.of("director", "inspector", "nurse")) {
-      at.execute(
-          booked.meeting(),
-          CommandOptions.now(),
-          DecidedCase.arrives(member, AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
+      at.arrive(booked.meeting(), member);
     }
+    at.execute(booked.meeting(), new AttendanceCommand.TakeChair(new PersonId("director")));
     at.execute(
         booked.meeting(),
-        CommandOptions.now(),
-        new AttendanceCommand.TakeChair(new PersonId("director")));
-    at.execute(
-        booked.meeting(),
-        CommandOptions.now(),
         new AgendaCommand.DisagreeOnItem(
             booked.items().get(0).item(),
             "Nothing new would be learned.",

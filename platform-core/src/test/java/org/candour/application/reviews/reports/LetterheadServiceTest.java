@@ -1,6 +1,7 @@
 package org.candour.application.reviews.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -49,7 +50,7 @@ class LetterheadServiceTest {
   @Test
   void is_printed_on_the_report_in_word_and_pdf(TestStore db) throws IOException {
     ReportFixture at = ReportFixture.on(db);
-    PanelFixture.done(
+    done(
         save(
             at.decided().at(),
             "manager",
@@ -57,11 +58,7 @@ class LetterheadServiceTest {
             Optional.of(image("jpeg", 1600, 400)),
             false));
 
-    GeneratedPaper paper =
-        at.casework()
-            .reports()
-            .paper(at.user("manager"), at.decided().reference(), ReportFixture.REVIEW)
-            .orElseThrow();
+    GeneratedPaper paper = at.paper("manager");
 
     assertThat(paper.letterhead().orElseThrow().contact())
         .containsExactly("Tŷ Gwyn, Northtown", "Telephone: 01632 960 001");
@@ -86,10 +83,8 @@ class LetterheadServiceTest {
     PanelFixture at = PanelFixture.appointed(db);
     save(at, "manager", "", Optional.of(image("png", 20, 20)), false);
 
-    assertThat(PanelFixture.done(save(at, "manager", "", Optional.empty(), false)).hasLogo())
-        .isTrue();
-    assertThat(PanelFixture.done(save(at, "manager", "", Optional.empty(), true)).hasLogo())
-        .isFalse();
+    assertThat(done(save(at, "manager", "", Optional.empty(), false)).hasLogo()).isTrue();
+    assertThat(done(save(at, "manager", "", Optional.empty(), true)).hasLogo()).isFalse();
   }
 
   @Test

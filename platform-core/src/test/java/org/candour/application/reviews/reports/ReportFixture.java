@@ -1,12 +1,12 @@
 package org.candour.application.reviews.reports;
 
+import static org.candour.application.PanelFixture.done;
+
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
-import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
@@ -14,16 +14,15 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.documents.Gaps;
@@ -98,8 +97,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
   }
 
   public Casework casework() {
-    return new Casework(
-        decided.at().db().store(), decided.at().db().cache(framework), decided.at()::now);
+    return decided.at().db().casework(framework, decided.at()::now);
   }
 
   public TenantUser user(String person) {
@@ -133,7 +131,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
 
   /** Appends an event that no command of this release makes. */
   void append(String person, JournalEvent event) {
-    PanelFixture.done(
+    done(
         casework()
             .reports()
             .runner()
@@ -152,39 +150,24 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
         person, new ReportCommand.SaveReportSection(REVIEW, section, Optional.of(text), revision));
   }
 
-  void setEmailAddress(String person) {
-    TestStore db = decided.at().db();
-    PersonRow row =
-        new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org"));
-    db.run(tx -> tx.appointments().upsertPerson(db.here(), row));
-  }
-
   /** Returns the emails that are sent in the next ten minutes. */
   List<RenderedMail> sendEmails() {
     TestStore db = decided.at().db();
     MailOutbox outbox =
         new MailOutbox(db.store(), db.cache(framework), () -> decided.at().now().plusSeconds(600));
-    List<RenderedMail> sent = new ArrayList<>();
-    for (Optional<RenderedMail> next = outbox.next(db.here());
-        next.isPresent();
-        next = outbox.next(db.here())) {
-      sent.add(next.get());
-      outbox.markSent(next.get());
-    }
-    return sent;
+    return db.deliver(outbox);
   }
 
   /** Completes the report and sends it to the chair. Returns the submission. */
   public long submit() {
-    PanelFixture.done(
+    done(
         save(
             "manager",
             "analysis",
             "Nothing was shared.",
             view("manager").status().revision("analysis")));
     check("manager");
-    return PanelFixture.done(
-            execute("manager", new ReportCommand.SubmitReport(REVIEW, Optional.empty())))
+    return done(execute("manager", new ReportCommand.SubmitReport(REVIEW, Optional.empty())))
         .submission()
         .orElseThrow();
   }
@@ -194,13 +177,16 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
     Optional.of(view(person))
         .filter(ReportView::canCheck)
         .flatMap(ReportView::checkOfAllText)
-        .ifPresent(check -> PanelFixture.done(execute(person, check)));
+        .ifPresent(check -> done(execute(person, check)));
   }
 
   public ReportView signOff() {
     long submission = submit();
     check("director");
-    return PanelFixture.done(
-        execute("director", new ReportCommand.SignOffReport(REVIEW, submission)));
+    return done(execute("director", new ReportCommand.SignOffReport(REVIEW, submission)));
+  }
+
+  GeneratedPaper paper(String person) {
+    return casework().reports().paper(user(person), decided.reference(), REVIEW).orElseThrow();
   }
 }

@@ -7,10 +7,10 @@ import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.RestrictableReturn;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.sections.SectionGap;
@@ -149,10 +149,9 @@ class ReportQuestionsTest {
 
     at.onCase(
         "manager",
-        new ErasureCommand.Erase(
-            List.of(
-                new ErasureCommand.Erase.Answer(
-                    section().revision(), ReportEvent.ReportSectionSaved.ANSWER + QUESTION)),
+        Commands.erase(
+            section().revision(),
+            ReportEvent.ReportSectionSaved.ANSWER + QUESTION,
             "Recorded in error."));
 
     assertThat(paper()).doesNotContain("We heard");
@@ -176,10 +175,6 @@ class ReportQuestionsTest {
   }
 
   private String paper() {
-    return at.casework()
-        .reports()
-        .paper(at.user("manager"), at.decided().reference(), REVIEW)
-        .orElseThrow()
-        .toString();
+    return at.paper("manager").toString();
   }
 }

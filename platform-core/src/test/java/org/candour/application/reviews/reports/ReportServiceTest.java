@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.Commands;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.ErasureCommand;
-import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ScrutinyCommand;
@@ -77,17 +77,7 @@ class ReportServiceTest {
   @Test
   void is_drafted_from_the_referral_the_decision_and_the_meeting(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
-    at.decided()
-        .at()
-        .onCase(
-            "manager",
-            at.decided().reference(),
-            new FamilyCommand.AddRelative(
-                Map.of(
-                    "name",
-                    new Value.Text("Sam Reed"),
-                    "relationship",
-                    new Value.Choice("father"))));
+    at.onCase("manager", Commands.addRelative("Sam Reed", "father"));
     at.check("manager");
 
     ReportView report = at.view("manager");
@@ -108,14 +98,7 @@ class ReportServiceTest {
   }
 
   private static void addRelative(ReportFixture at, String name, String relationship) {
-    at.decided()
-        .at()
-        .onCase(
-            "manager",
-            at.decided().reference(),
-            new FamilyCommand.AddRelative(
-                Map.of(
-                    "name", new Value.Text(name), "relationship", new Value.Choice(relationship))));
+    at.onCase("manager", Commands.addRelative(name, relationship));
   }
 
   @Test
@@ -127,7 +110,7 @@ class ReportServiceTest {
 
     addRelative(at, "Jo Reed", "mother");
 
-    assertThat(paper(at, "manager").passages())
+    assertThat(at.paper("manager").passages())
         .filteredOn(Passage.Picture.class::isInstance)
         .singleElement()
         .asString()
@@ -138,7 +121,7 @@ class ReportServiceTest {
   @Test
   void emails_the_chair_a_link_to_sign_it_off_without_its_content(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
-    at.setEmailAddress("director");
+    db.giveAddress("director");
     at.submit();
 
     List<RenderedMail> mails = at.sendEmails();
@@ -161,12 +144,7 @@ class ReportServiceTest {
   @Test
   void lists_the_agency_that_chaired_and_sets_apart_one_that_did_not_contribute(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
-    at.decided()
-        .at()
-        .onCase(
-            "manager",
-            at.decided().reference(),
-            new AgencyCommand.NameAgencies(REVIEW, Set.of("schools")));
+    at.onCase("manager", new AgencyCommand.NameAgencies(REVIEW, Set.of("schools")));
 
     List<Passage.Table> tables = section(at.view("manager"), "agencies").leadingTables();
 
@@ -184,6 +162,8 @@ class ReportServiceTest {
     assertThat(rows(at.view("manager"), "agencies"))
         .as("as an earlier release submitted it")
         .anyMatch(row -> row.contains("No return received"));
+    assertThat(section(at.view("director"), "agencies").text()).isEmpty();
+    assertThat(at.view("director").outdated()).isFalse();
   }
 
   @Test
@@ -272,18 +252,6 @@ class ReportServiceTest {
   }
 
   @Test
-  void keeps_the_layout_in_which_an_earlier_release_submitted_it(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
-    done(at.save("manager", "analysis", "Written.", 0));
-    at.check("manager");
-    at.append("manager", new ReportEvent.ReportSubmitted(REVIEW, new PersonId("director")));
-
-    ReportView report = at.view("director");
-    assertThat(section(report, "agencies").text()).isEmpty();
-    assertThat(report.outdated()).isFalse();
-  }
-
-  @Test
   void is_redirected_with_a_reason_to_a_member_who_then_signs_it(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     PersonId nurse = new PersonId("nurse");
@@ -347,7 +315,7 @@ class ReportServiceTest {
   @Test
   void is_signed_off_by_the_chair_alone_and_stays_so_until_its_text_changes(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
-    at.setEmailAddress("director");
+    db.giveAddress("director");
     ReportCommand signOff = new ReportCommand.SignOffReport(REVIEW, at.submit());
 
     assertThat(covered(at, "manager")).isEmpty();
@@ -364,7 +332,7 @@ class ReportServiceTest {
     assertThat(signed.outdated()).isFalse();
     assertThat(tasks(at, "director")).isEmpty();
     assertThat(at.sendEmails().toString()).doesNotContain("sign off");
-    GeneratedPaper paper = paper(at, "nurse");
+    GeneratedPaper paper = at.paper("nurse");
     assertThat(paper.marking()).doesNotContain("DRAFT");
     assertThat(paper.toString()).contains("Signed off by director");
     assertThat(covered(at, "manager"))
@@ -378,15 +346,8 @@ class ReportServiceTest {
 
     assertThat(edited.state()).isEqualTo(State.DRAFT);
     assertThat(edited.status().signOffLapsed()).isTrue();
-    assertThat(paper(at, "manager").marking()).contains("DRAFT");
+    assertThat(at.paper("manager").marking()).contains("DRAFT");
     assertThat(covered(at, "manager")).isEmpty();
-  }
-
-  private static GeneratedPaper paper(ReportFixture at, String person) {
-    return at.casework()
-        .reports()
-        .paper(at.user(person), at.decided().reference(), REVIEW)
-        .orElseThrow();
   }
 
   @Test
@@ -407,15 +368,10 @@ class ReportServiceTest {
     ReportFixture at = ReportFixture.on(db);
     at.signOff();
 
-    at.decided()
-        .at()
-        .onCase(
-            "manager",
-            at.decided().reference(),
-            new CorrectionCommand.Correct(
-                sequenceOf(at, ReviewEvent.ReviewOpened.class),
-                "summary",
-                new Value.Text("A push.")));
+    at.onCase(
+        "manager",
+        new CorrectionCommand.Correct(
+            sequenceOf(at, ReviewEvent.ReviewOpened.class), "summary", new Value.Text("A push.")));
 
     ReportView report = at.view("manager");
     assertThat(section(report, "facts").text()).isEqualTo(DRAFTED);
@@ -429,21 +385,18 @@ class ReportServiceTest {
     ReportFixture at = ReportFixture.on(db);
     at.signOff();
 
-    at.decided()
-        .at()
-        .onCase(
-            "manager",
-            at.decided().reference(),
-            new ErasureCommand.Erase(
-                List.of(
-                    new ErasureCommand.Erase.Answer(
-                        sequenceOf(at, ReviewEvent.ReviewOpened.class), "summary"),
-                    new ErasureCommand.Erase.Answer(
-                        sequenceOf(at, ReportEvent.ReportSectionSaved.class),
-                        ReportEvent.ReportSectionSaved.TEXT)),
-                "Recorded in error."));
+    at.onCase(
+        "manager",
+        new ErasureCommand.Erase(
+            List.of(
+                new ErasureCommand.Erase.Answer(
+                    sequenceOf(at, ReviewEvent.ReviewOpened.class), "summary"),
+                new ErasureCommand.Erase.Answer(
+                    sequenceOf(at, ReportEvent.ReportSectionSaved.class),
+                    ReportEvent.ReportSectionSaved.TEXT)),
+            "Recorded in error."));
 
-    assertThat(paper(at, "manager").toString()).doesNotContain("A fall.", "Nothing was shared.");
+    assertThat(at.paper("manager").toString()).doesNotContain("A fall.", "Nothing was shared.");
   }
 
   @Test
@@ -516,16 +469,10 @@ class ReportServiceTest {
     addRelative(at, "Sam Quill", "father");
     saveMarkdown(at, "First\tLast\tVisits\nSam\tQuill\t3\n**Qu**ill\t\t4");
 
-    at.decided()
-        .at()
-        .onCase(
-            "manager",
-            at.decided().reference(),
-            new ErasureCommand.Erase(
-                List.of(
-                    new ErasureCommand.Erase.Answer(
-                        sequenceOf(at, FamilyEvent.RelativeAdded.class), "name")),
-                "Recorded in error."));
+    at.onCase(
+        "manager",
+        Commands.erase(
+            sequenceOf(at, FamilyEvent.RelativeAdded.class), "name", "Recorded in error."));
 
     String gone = Value.Erased.MARKER;
     assertThat(section(at.view("manager"), "analysis").content().passages())
@@ -540,35 +487,21 @@ class ReportServiceTest {
   void is_emailed_to_its_signer_each_time_and_never_to_their_cover(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     LocalDate until = LocalDate.of(2026, 2, 1);
-    db.run(
-        tx ->
-            tx.appointments()
-                .upsertPerson(
-                    db.here(),
-                    new PersonRow(
-                        new PersonId("director"),
-                        "director",
-                        Optional.of("director@example.org"),
-                        Optional.empty(),
-                        Optional.of(
-                            new CoverPeriod(new PersonId("nurse"), until.minusMonths(1), until)),
-                        Optional.empty())));
-    db.run(
-        tx ->
-            tx.appointments()
-                .upsertPerson(
-                    db.here(),
-                    new PersonRow(
-                        new PersonId("nurse"), "nurse", Optional.of("nurse@example.org"))));
+    db.savePerson(
+        new PersonRow(
+            new PersonId("director"),
+            "director",
+            Optional.of("director@example.org"),
+            Optional.empty(),
+            Optional.of(new CoverPeriod(new PersonId("nurse"), until.minusMonths(1), until)),
+            Optional.empty()));
+    db.savePerson(new PersonRow(new PersonId("nurse"), "nurse", Optional.of("nurse@example.org")));
     done(at.execute("director", new ReportCommand.ReturnReport(REVIEW, at.submit(), "Say more.")));
     at.submit();
     String caseId =
         at.casework().cases().view(at.user("manager"), at.decided().reference()).orElseThrow().id();
     List<OutboxRow> rows =
-        db.get(
-            tx ->
-                tx.repository(OutboxRepository.class)
-                    .about(db.here(), "yours", caseId, "report#" + REVIEW));
+        db.repository(OutboxRepository.class).about(db.here(), "yours", caseId, "report#" + REVIEW);
     assertThat(rows)
         .extracting(row -> row.person().value())
         .containsExactly("director", "director");

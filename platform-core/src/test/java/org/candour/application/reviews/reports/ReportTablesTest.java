@@ -26,13 +26,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The tables of a report")
 class ReportTablesTest {
   private static List<List<String>> rows(ReportFixture at) {
-    return at
-        .casework()
-        .reports()
-        .paper(at.user("manager"), at.decided().reference(), ReportFixture.REVIEW)
-        .orElseThrow()
-        .passages()
-        .stream()
+    return at.paper("manager").passages().stream()
         .flatMap(
             passage ->
                 passage instanceof Passage.Table table ? table.rows().stream() : Stream.empty())

@@ -20,7 +20,6 @@ import java.util.zip.ZipInputStream;
 import org.candour.application.DecidedCase;
 import org.candour.application.RestrictableReturn;
 import org.candour.application.SearchScenario;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.cases.files.AttachmentService;
@@ -32,7 +31,6 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.records.audittrail.CaseExportService;
@@ -241,7 +239,7 @@ class RestrictedAnswersTest {
     CaseExportService exports =
         new CaseExportService(
             db.store(),
-            new ReferenceDataCache(new StubPolicyTextService(at.framework())),
+            TestStore.newCache(at.framework()),
             clock,
             new TreeHeadSigner(
                 db.store(), SigningKey.generate(), new TreeHeadDirectory(folder), clock));

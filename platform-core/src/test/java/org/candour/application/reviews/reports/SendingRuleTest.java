@@ -11,19 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ReviewStepKey;
@@ -36,7 +32,6 @@ import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -184,10 +179,9 @@ class SendingRuleTest {
     AttachmentService attachments =
         new AttachmentService(
             at.decided().at().db().store(),
-            new ReferenceDataCache(new StubPolicyTextService(at.framework())),
+            TestStore.newCache(at.framework()),
             at.decided().at()::now,
-            FileStorageConfig.of(
-                new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH]))));
+            TestStore.FILES);
     return attachments.attach(
         at.user("manager"),
         new AttachmentTarget.InCase(

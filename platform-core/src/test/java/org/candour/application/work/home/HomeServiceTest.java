@@ -1,34 +1,29 @@
 package org.candour.application.work.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.PrimaryRole;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewFilter;
 import org.candour.application.work.worklist.CaseListFilter;
 import org.candour.domain.body.MeetingMode;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Northshire;
 import org.candour.persistence.OnDatabase;
@@ -57,14 +52,9 @@ class HomeServiceTest {
 
   /** Refers a case and asks the police and the health board for their returns. */
   private static String asked(PanelFixture at) {
-    ReferralCommand.Refer referral = PanelFixture.referral("police");
-    String reference =
-        PanelFixture.done(
-                at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
-            .reference();
+    String reference = at.refer("officer", PanelFixture.referral("police"));
     at.onCase("manager", reference, RequestedReturnsFixture.ASK);
-    at.onCase(
-        "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police", "icb")));
+    at.onCase("manager", reference, Commands.nameAgencies("police", "icb"));
     return reference;
   }
 
@@ -74,7 +64,7 @@ class HomeServiceTest {
     for (String body : List.of("forum", "panel")) {
       AtInstant starts =
           new AtInstant(PanelFixture.TEN.plusSeconds(body.equals("panel") ? 3600 : 0));
-      PanelFixture.done(
+      done(
           at.casework()
               .meetings()
               .call(at.user("manager"), body, starts, MeetingMode.IN_ROOM, CommandOptions.now()));
@@ -103,15 +93,7 @@ class HomeServiceTest {
   void the_manager_sees_the_stage_and_returns_of_a_live_review(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
     String reference = asked(at);
-    at.onCase(
-        "officer",
-        reference,
-        new ProgressCommand.DoStep(
-            "review-1",
-            "returns",
-            Optional.of("police"),
-            Optional.of("return"),
-            Map.of("note", new Value.Text("Seen twice."))));
+    at.onCase("officer", reference, Commands.sendReturn("police", "Seen twice."));
 
     LiveReviews reviews = home(at, "manager").reviews();
 
@@ -184,16 +166,12 @@ class HomeServiceTest {
   @Test
   void a_task_without_a_due_date_is_listed_for_its_owner_until_it_is_done(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
+    TenantUser ann = db.user("ann");
     assertThat(asked.casework().home().view(ann).orElseThrow().tasks().undated())
         .extracting(task -> task.task().step())
         .contains("returns");
 
-    RequestedReturnsFixture.done(
-        asked.does(
-            "ann",
-            new AgencyCommand.NameAgencies("review-1", Set.of("police")),
-            CommandOptions.now()));
+    done(asked.does("ann", Commands.nameAgencies("police"), CommandOptions.now()));
 
     assertThat(asked.casework().lists().undatedTasks(ann, true))
         .extracting(task -> task.task().step())
@@ -232,15 +210,13 @@ class HomeServiceTest {
     DecidedCase decided = DecidedCase.on(db);
     Casework declaring =
         new Casework(
-            db.store(),
-            new ReferenceDataCache(new StubPolicyTextService(Northshire.declaring())),
-            () -> decided.at().now());
+            db.store(), TestStore.newCache(Northshire.declaring()), () -> decided.at().now());
     TenantUser director = decided.at().user("director");
     assertThat(outcomes(declaring, director)).isEmpty();
     assertThat(declaring.lists().cases(director, DECIDED, 1).total()).isZero();
     assertThat(declaring.home().view(director).orElseThrow().reviews().rows()).isEmpty();
 
-    PanelFixture.done(
+    done(
         declaring
             .access()
             .execute(
@@ -256,16 +232,9 @@ class HomeServiceTest {
   @Test
   void a_conflict_of_interest_removes_the_review_from_the_home_page(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    TenantUser ben = RequestedReturnsFixture.user(db, "ben");
-    RequestedReturnsFixture.done(
-        asked
-            .casework()
-            .access()
-            .execute(
-                RequestedReturnsFixture.user(db, "ann"),
-                asked.reference(),
-                new AccessCommand.DeclareConflict(ben.person(), "A neighbour."),
-                CommandOptions.now()));
+    TenantUser ben = db.user("ben");
+    asked.changeAccess(
+        "ann", asked.reference(), new AccessCommand.DeclareConflict(ben.person(), "A neighbour."));
 
     HomeView home = asked.casework().home().view(ben).orElseThrow();
 

@@ -10,10 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.UnconfirmedAttendanceRow;
@@ -70,7 +69,7 @@ class HomeStatementsTest {
     rows.add(action(id, "in-time", "police", today, ActionStatus.State::isOpen));
     rows.add(action(id, "own", "council", today, ActionStatus.State::isOpen));
     rows.add(action(id, "reported", "icb", today.minusDays(1), ActionStatus.State::waits));
-    db.run(tx -> tx.repository(ActionRepository.class).replace(db.here(), id, rows));
+    db.repository(ActionRepository.class).replace(db.here(), id, rows);
   }
 
   private static ActionRow action(
@@ -92,14 +91,7 @@ class HomeStatementsTest {
     List<String> open = List.of(toConfirm(at), toConfirm(at));
     List<String> forTwo = repeated(at, "nurse");
 
-    PanelFixture.done(
-        at.casework()
-            .access()
-            .execute(
-                at.user("manager"),
-                toConfirm(at),
-                new AccessCommand.DeclareConflict(new PersonId("nurse"), "A neighbour."),
-                CommandOptions.now()));
+    at.changeAccess("manager", toConfirm(at), Commands.conflict("nurse", "A neighbour."));
 
     assertThat(repeated(at, "nurse")).hasSameSizeAs(forTwo);
     recorded(at, at.now(), false);

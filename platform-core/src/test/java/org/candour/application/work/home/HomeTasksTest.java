@@ -1,29 +1,28 @@
 package org.candour.application.work.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
 
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
-import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.reviews.reports.ReportFixture;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -49,8 +48,7 @@ class HomeTasksTest {
     PanelFixture at = PanelFixture.appointed(db);
     at.holds("commissioner", "police");
     String reference = DecidedCase.referred(at);
-    at.onCase(
-        "manager", reference, new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))));
+    at.onCase("manager", reference, Commands.recordFact("died", true));
 
     PanelFixture later = at.minutes(30);
 
@@ -117,7 +115,7 @@ class HomeTasksTest {
     ActionCommand.AgreeActions.Agreed action =
         new ActionCommand.AgreeActions.Agreed(
             "Train the staff.", "council", Optional.empty(), soon);
-    PanelFixture.done(
+    done(
         at.casework()
             .cases()
             .execute(

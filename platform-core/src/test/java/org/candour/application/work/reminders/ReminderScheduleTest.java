@@ -9,21 +9,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.Owner;
@@ -104,7 +100,7 @@ class ReminderScheduleTest {
   private static void giveAddress(TestStore db, String person) {
     PersonRow row =
         new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org"));
-    db.run(tx -> tx.appointments().upsertPerson(db.here(), row));
+    db.savePerson(row);
   }
 
   /** Asks the police for a return by 27 January. */
@@ -120,18 +116,11 @@ class ReminderScheduleTest {
                 .cases()
                 .refer(
                     panel.user("officer"),
-                    new ReferralCommand.Refer(
-                        "rapid",
-                        "police",
-                        Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
-                        Map.of("summary", new Value.Text("Alex fell."))),
+                    Commands.refer("police", "Alex fell."),
                     CommandOptions.now()))
             .reference();
     for (CaseCommand command :
-        List.of(
-            new ProgressCommand.DoStep(
-                "review-1", "request", Optional.empty(), Optional.empty(), Map.of()),
-            new AgencyCommand.NameAgencies("review-1", Set.of("police")))) {
+        List.of(Commands.doStep("request"), Commands.nameAgencies("police"))) {
       done(first.cases().execute(panel.user("manager"), reference, command, CommandOptions.now()));
     }
     return panel;
@@ -139,7 +128,7 @@ class ReminderScheduleTest {
 
   /** Returns, by day, the recipients and content of reminders about that return. */
   private static Map<String, List<String>> remindersByDay(TestStore db, Framework framework) {
-    ReferenceDataCache cache = new ReferenceDataCache(new StubPolicyTextService(framework));
+    ReferenceDataCache cache = TestStore.newCache(framework);
     requestReturn(db, cache);
     Map<String, List<String>> all = new TreeMap<>();
     for (int day = 19; day <= 40; day++) {

@@ -1,15 +1,16 @@
 package org.candour.application.work.worklist;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.Commands;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
@@ -28,11 +29,11 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A case is found by")
 class CaseSearchTest {
   private static CaseView refer(RequestedReturnsFixture at, String name, String summary) {
-    return RequestedReturnsFixture.done(
+    return done(
         at.casework()
             .cases()
             .refer(
-                RequestedReturnsFixture.user(at.db(), "ann"),
+                at.db().user("ann"),
                 new ReferralCommand.Refer(
                     "rapid",
                     "council",
@@ -48,12 +49,7 @@ class CaseSearchTest {
   }
 
   private static List<String> found(RequestedReturnsFixture at, String person, String typed) {
-    return at
-        .casework()
-        .lists()
-        .find(RequestedReturnsFixture.user(at.db(), person), typed, 1)
-        .rows()
-        .stream()
+    return at.casework().lists().find(at.db().user(person), typed, 1).rows().stream()
         .map(ListRows.CaseRow::reference)
         .toList();
   }
@@ -86,12 +82,7 @@ class CaseSearchTest {
     assertEquals(List.of(met), found(at, "ann", "strategy meeting 12 May 2026"));
     assertEquals(List.of(), found(at, "ann", "%"));
     assertEquals(List.of(), found(at, "ann", "text"), "not by how answers are kept");
-    ListRows.CaseRow row =
-        at.casework()
-            .lists()
-            .find(RequestedReturnsFixture.user(db, "ann"), "stairs", 1)
-            .rows()
-            .get(0);
+    ListRows.CaseRow row = at.casework().lists().find(db.user("ann"), "stairs", 1).rows().get(0);
     assertEquals("ZO", row.initials());
     assertEquals(3, row.found().orElseThrow().sequence());
   }
@@ -120,9 +111,9 @@ class CaseSearchTest {
     assertEquals(List.of(), found(at, "officer", "zoe"));
     assertEquals(List.of(), found(at, "officer", "stairs"));
     Facts facts = new Facts(Map.of("name", new Value.Text("zoe obrien")));
-    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
+    TenantUser ann = db.user("ann");
     assertEquals(1, at.casework().lists().referredBefore(ann, facts).size());
-    TenantUser other = RequestedReturnsFixture.user(db, "officer");
+    TenantUser other = db.user("officer");
     assertEquals(List.of(), at.casework().lists().referredBefore(other, facts));
   }
 
@@ -131,15 +122,13 @@ class CaseSearchTest {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     CaseView zoe = refer(at, "Zoë O’Brien", "She fell.");
     assertEquals(1, found(at, "ann", "zoe").size());
-    RequestedReturnsFixture.done(
+    done(
         at.casework()
             .cases()
             .execute(
-                RequestedReturnsFixture.user(db, "ann"),
+                db.user("ann"),
                 zoe.reference(),
-                new ErasureCommand.Erase(
-                    List.of(new ErasureCommand.Erase.Answer(2, "name")),
-                    "The family asked for it."),
+                Commands.erase(2, "name", "The family asked for it."),
                 CommandOptions.now().withVersionTag(zoe.tag())));
     assertEquals(List.of(), found(at, "ann", "zoe"));
     assertEquals(
@@ -151,7 +140,7 @@ class CaseSearchTest {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     CaseView zoe = refer(at, "Zoë O’Brien", "She fell.");
     db.clearSubject(zoe.id());
-    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
+    TenantUser ann = db.user("ann");
     Facts facts = new Facts(Map.of("name", new Value.Text("zoe obrien")));
     assertEquals(List.of(), at.casework().lists().referredBefore(ann, facts));
     PartnershipService start = at.casework().partnerships();

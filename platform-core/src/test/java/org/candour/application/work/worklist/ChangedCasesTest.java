@@ -1,6 +1,5 @@
 package org.candour.application.work.worklist;
 
-import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -8,16 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.ChangedCases;
-import org.candour.domain.criteria.Value;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -29,9 +24,7 @@ class ChangedCasesTest {
   private static final ChangeCursor BEGINNING = ChangeCursor.of("0").orElseThrow();
 
   private static String referred(PanelFixture at) {
-    ReferralCommand.Refer referral = PanelFixture.referral("police");
-    return done(at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
-        .reference();
+    return at.refer("officer", PanelFixture.referral("police"));
   }
 
   private static ListRows.WithCursor<List<ListRows.CaseRow>> read(
@@ -48,10 +41,7 @@ class ChangedCasesTest {
   }
 
   private static void records(PanelFixture at, String reference) {
-    at.onCase(
-        "manager",
-        reference,
-        new ReviewCommand.RecordFacts(Map.of("abuse", new Value.YesNo(true))));
+    at.onCase("manager", reference, Commands.recordFact("abuse", true));
   }
 
   @Test
@@ -68,7 +58,8 @@ class ChangedCasesTest {
     var next = read(panel, "manager", cursor(all));
     assertEquals(List.of(firstReference, two), references(next));
     assertEquals(List.of(), references(read(panel, "manager", cursor(next))));
-    var page = panel.casework().lists().casesWithCursor(panel.user("manager"), "", 1);
+    var page =
+        panel.casework().lists().casesWithCursor(panel.user("manager"), "", CaseListFilter.NONE, 1);
     assertEquals(2, page.cases().total());
     records(panel, firstReference);
     assertEquals(List.of(firstReference), references(read(panel, "manager", cursor(page))));

@@ -1,5 +1,6 @@
 package org.candour.application.work.worklist;
 
+import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,7 +55,7 @@ class ListExportTest {
   void has_every_case_once_the_newest_first_and_those_of_a_reference(TestStore db)
       throws IOException {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
-    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
+    TenantUser ann = db.user("ann");
     ListService lists = at.casework().lists();
     BulkCaseInserter.openCases(db, 0, 1_100);
     List<String> references = column(lists.casesFile(ann, "", CaseListFilter.NONE, List.of()), 0);
@@ -85,7 +86,7 @@ class ListExportTest {
   @Tag("long")
   void has_every_deadline_once_even_when_many_share_a_timestamp(TestStore db) throws IOException {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
-    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
+    TenantUser ann = db.user("ann");
     List<DueRow> rows =
         IntStream.range(0, 1_100)
             .mapToObj(
@@ -102,10 +103,7 @@ class ListExportTest {
             .toList();
     String id = db.openCase(db.here());
     db.run(tx -> tx.dueDates().replace(db.here(), id, rows));
-    db.run(
-        tx ->
-            tx.repository(TaskRepository.class)
-                .replace(db.here(), id, WorkListTest.tasksFor(rows)));
+    db.repository(TaskRepository.class).replace(db.here(), id, WorkListTest.tasksFor(rows));
     for (ListRows.WorkFilter wanted :
         List.of(ALL, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.WEEK))) {
       Map<String, Long> rules =
@@ -141,7 +139,7 @@ class ListExportTest {
   void gives_a_reviews_delay_beside_its_deadlines(TestStore db) throws IOException {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
     LocalDate today = LondonTime.dayOf(TestStore.NOW);
-    RequestedReturnsFixture.done(
+    done(
         asked.does(
             "ann",
             new DelayCommand.StartDelay(
@@ -151,9 +149,7 @@ class ListExportTest {
                 today.plusDays(9),
                 "The coroner has yet to sit."),
             CommandOptions.now()));
-    String sheet =
-        rows(asked.casework().lists().dueFile(RequestedReturnsFixture.user(db, "ann"), ALL))
-            .toString();
+    String sheet = rows(asked.casework().lists().dueFile(db.user("ann"), ALL)).toString();
     assertTrue(sheet.contains("for an inquest since"), sheet);
   }
 }

@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.ListingRepository;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.quorum.vote.Ballot;
@@ -32,9 +30,7 @@ class OutdatedProjectionsTest {
 
   private static Casework after(DecidedCase decided, Duration time) {
     return new Casework(
-        decided.at().db().store(),
-        new ReferenceDataCache(new StubPolicyTextService(POLICY)),
-        () -> decided.at().now().plus(time));
+        decided.at().db().store(), TestStore.newCache(POLICY), () -> decided.at().now().plus(time));
   }
 
   private static List<String> stepsDue(DecidedCase decided, Duration later) {
@@ -73,11 +69,8 @@ class OutdatedProjectionsTest {
   void when_the_previous_release_wrote_it_last(TestStore db) {
     DecidedCase decided = decided(db);
     ListingRepository.CaseAndListing written = stored(db, decided);
-    db.withSql(
-        sql ->
-            sql.update(
-                "update review_case set derived = 'previous' where partnership = ?",
-                db.here().value()));
+    db.update(
+        "update review_case set derived = 'previous' where partnership = ?", db.here().value());
     assertThat(stored(db, decided).listing()).isEmpty();
 
     after(decided, Duration.ofHours(1)).partnerships().backfillSummaries(db.here());

@@ -17,24 +17,18 @@ import java.util.stream.IntStream;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.lists.ListRows.WorkFilter.Ownership;
-import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.AppointmentRow;
-import org.candour.application.common.store.AppointmentRowFixture;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Ids;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.RecurringDutyCalculator;
@@ -58,27 +52,7 @@ class WorkListTest {
   private static final Instant NOW = TestStore.NOW;
 
   private static Casework casework(TestStore db) {
-    return new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> NOW);
-  }
-
-  /** The business manager, who works for the council. */
-  private static TenantUser manager(TestStore db) {
-    AppointmentRow post =
-        AppointmentRowFixture.of(
-            TestStore.id(),
-            MANAGER,
-            "council",
-            "post",
-            Optional.empty(),
-            Optional.of("manager"),
-            LocalDate.of(2026, 1, 1),
-            Optional.empty());
-    db.run(
-        tx -> {
-          tx.appointments().upsertPerson(db.here(), new PersonRow(MANAGER, "Sam Reed"));
-          tx.appointments().appoint(db.here(), post);
-        });
-    return new TenantUser(db.here(), MANAGER);
+    return new Casework(db.store(), TestStore.newCache(), () -> NOW);
   }
 
   private static DueRow owed(String owes, int hours) {
@@ -100,12 +74,12 @@ class WorkListTest {
     }
     String id = db.openCase(db.here());
     db.run(tx -> tx.dueDates().replace(db.here(), id, rows));
-    db.run(tx -> tx.repository(TaskRepository.class).replace(db.here(), id, tasksFor(rows)));
+    db.repository(TaskRepository.class).replace(db.here(), id, tasksFor(rows));
   }
 
   @Test
   void gives_the_business_unit_a_groups_meeting_only_if_it_has_members_and_has_met(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     assertEquals(0, tasksWithPanelMeeting(db, user, "open"));
 
     PanelFixture.appointed(db);
@@ -135,7 +109,7 @@ class WorkListTest {
 
   @Test
   void shows_a_full_page_of_what_is_mine_however_much_of_others_comes_before(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     fill(db);
     ListRows.Page<ListRows.WorkRow> first = casework(db).lists().work(user, true, 1).due();
     ListRows.Page<ListRows.WorkRow> second = casework(db).lists().work(user, true, 2).due();
@@ -149,7 +123,7 @@ class WorkListTest {
 
   @Test
   void gives_an_earlier_client_what_the_caller_owes_before_its_time_has_come(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     String id = db.openCase(db.here());
     Task queued =
         new Task(
@@ -170,7 +144,7 @@ class WorkListTest {
                         owed("agency:police", 1),
                         owed("post:manager", 2),
                         owed("agency:council", 3))));
-    db.run(tx -> tx.repository(TaskRepository.class).replace(db.here(), id, List.of(queued)));
+    db.repository(TaskRepository.class).replace(db.here(), id, List.of(queued));
     ListService lists = casework(db).lists();
 
     ListRows.Page<ListRows.WorkRow> owed = lists.work(user, true, Ownership.ALL_OWED, 1).due();
@@ -229,7 +203,7 @@ class WorkListTest {
 
   @Test
   void caps_the_count_if_an_api_client_asks_and_still_pages_to_the_last_row(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     List<DueRow> rows = Collections.nCopies(1_110, owed("agency:police", -1));
     db.run(tx -> tx.dueDates().replace(db.here(), db.openCase(db.here()), rows));
     ListService lists = casework(db).lists();
@@ -248,7 +222,7 @@ class WorkListTest {
   /** Private tasks fall before, among and after the other deadlines, over several pages. */
   @Test
   void merges_private_tasks_by_date_with_overdue_items_first(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     fill(db);
     String reference = refer(db, user);
     LocalDate today = LocalDate.ofInstant(NOW, ZoneOffset.UTC);
@@ -278,7 +252,7 @@ class WorkListTest {
 
   @Test
   void takes_as_many_statements_for_its_last_page_as_for_its_first(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     fill(db);
     Casework casework = casework(db);
     casework.lists().work(user, false, 1);
@@ -288,8 +262,10 @@ class WorkListTest {
   }
 
   private static String refer(TestStore db, TenantUser user) {
-    ReferralCommand.Refer referral = PanelFixture.referral("council");
-    return done(casework(db).cases().refer(user, referral, CommandOptions.now())).reference();
+    return done(casework(db)
+            .cases()
+            .refer(user, PanelFixture.referral("council"), CommandOptions.now()))
+        .reference();
   }
 
   private static MeetingView call(TestStore db, TenantUser user, int hours) {
@@ -322,7 +298,7 @@ class WorkListTest {
 
   @Test
   void query_once_for_the_meetings_of_a_case(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     String reference = refer(db, user);
     list(db, user, call(db, user, 7 * 24), reference);
     int statementsForOne = ofCase(db, user, reference, 1);
@@ -342,7 +318,7 @@ class WorkListTest {
 
   @Test
   void query_once_for_the_cases_of_a_meeting_and_read_and_log_each_journal(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     MeetingView meeting = call(db, user, 7 * 24);
     list(db, user, meeting, refer(db, user));
     int statementsForOne = ofMeeting(db, user, meeting, 1);
@@ -366,7 +342,7 @@ class WorkListTest {
 
   @Test
   void keep_an_attendee_present_when_a_change_of_attendance_is_refused(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     MeetingView meeting = call(db, user, 0);
     AttendanceCommand.Arrive asGuest =
         new AttendanceCommand.Arrive(
@@ -408,7 +384,7 @@ class WorkListTest {
 
   @Test
   void refuse_people_whom_the_partnership_does_not_know(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     String reference = refer(db, user);
     MeetingView meeting = list(db, user, call(db, user, 7 * 24), reference);
     PersonId nobody = new PersonId("A B <b>é");
@@ -429,7 +405,7 @@ class WorkListTest {
 
   @Test
   void never_show_a_target_as_overdue(TestStore db) {
-    TenantUser user = manager(db);
+    TenantUser user = PanelFixture.manager(db, "manager");
     Instant past = NOW.minus(Duration.ofHours(30));
     DueRow aim =
         new DueRow(Optional.of("review-1"), "NS-X", "x", "post:a", 0, "1@a", past, "target");

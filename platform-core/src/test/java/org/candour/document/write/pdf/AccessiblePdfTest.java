@@ -1,5 +1,6 @@
 package org.candour.document.write.pdf;
 
+import static org.candour.document.write.pdf.PrintedFile.attached;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
-import org.candour.document.worker.FileContent;
 import org.candour.document.write.drawing.Drawing;
 import org.candour.document.write.pdf.Booklet.Body;
 import org.candour.document.write.pdf.Booklet.Part;
@@ -48,28 +48,22 @@ class AccessiblePdfTest {
   }
 
   @Test
-  void minutes() throws IOException {
-    byte[] minutes =
-        paper(
-            "minutes",
-            new Passage.Words("Draft, which nobody has confirmed."),
-            new Passage.Heading("Who was there"),
-            POINTS,
-            new Passage.Heading("Case MK-2026-0007"),
-            ANSWER,
-            TABLE);
-    assertEquals(List.of(), PdfChecker.findings(minutes));
-  }
-
-  @Test
-  void a_paper_with_a_picture_larger_than_the_page() throws IOException {
+  void a_paper_with_headings_a_table_and_a_picture_larger_than_the_page() throws IOException {
     Drawing drawing =
         new Drawing(
             1200,
             1500,
             "A \"circle\"",
             List.of(new Drawing.Circle(600, 750, 590, "#ffffff", "#000000")));
-    byte[] paper = paper("picture", POINTS, new Passage.Picture(drawing), ANSWER);
+    byte[] paper =
+        paper(
+            "picture",
+            new Passage.Words("Draft."),
+            new Passage.Heading("Who was there"),
+            POINTS,
+            new Passage.Picture(drawing),
+            ANSWER,
+            TABLE);
     assertEquals(List.of(), PdfChecker.findings(paper));
   }
 
@@ -107,10 +101,6 @@ class AccessiblePdfTest {
   private static Part written(String title, Passage... passages) {
     return new Part(
         "Case MK-2026-0007", title, "Sent by Tom Ferris", new Body.Written(List.of(passages)), 0);
-  }
-
-  private static Part attached(String name, String type, byte[] file) {
-    return new Part("Files", name, "", new Body.Attached(type, FileContent.of(file)), 0);
   }
 
   private static byte[] pack(String name, Part... parts) throws IOException {

@@ -11,6 +11,8 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageWriter;
@@ -72,14 +74,15 @@ class AttachedPictureTest {
 
   @Test
   void every_accepted_format_is_printed_without_what_follows_the_picture() throws IOException {
-    for (String format : new String[] {"jpeg", "png", "gif", "tiff"}) {
-      byte[] file = (new String(encoded(format), ISO_8859_1) + SECRET).getBytes(ISO_8859_1);
-
-      PrintedFile pack = PrintedFile.of(attached(file));
-
-      assertShows(pack, 3, stored());
-      assertThat(pack.streams()).doesNotContain(SECRET);
+    List<Booklet.Part> files = new ArrayList<>();
+    for (String format : List.of("jpeg", "png", "gif", "tiff")) {
+      files.add(attached((new String(encoded(format), ISO_8859_1) + SECRET).getBytes(ISO_8859_1)));
     }
+    PrintedFile pack = PrintedFile.of(files.toArray(Booklet.Part[]::new));
+    for (Booklet.Place place : pack.places) {
+      assertShows(pack, place.first(), stored());
+    }
+    assertThat(pack.streams()).doesNotContain(SECRET);
   }
 
   @Test

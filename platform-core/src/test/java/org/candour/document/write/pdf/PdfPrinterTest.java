@@ -1,6 +1,7 @@
 package org.candour.document.write.pdf;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.document.write.pdf.PrintedFile.attached;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -100,10 +101,6 @@ class PdfPrinterTest {
 
   private static Part written(String title, int pages, Passage... passages) {
     return new Part("", title, "", new Body.Written(List.of(passages)), pages);
-  }
-
-  private static Part attached(String name, String type, byte[] file) {
-    return new Part("Files", name, "", new Body.Attached(type, FileContent.of(file)), 0);
   }
 
   private static final Passage ANSWER =
