@@ -41,7 +41,7 @@ class SharedRateLimitTest {
     tryAcquire(db, "long", 1, HOUR);
     tryAcquire(db, "short", 1, Duration.ofNanos(1_000));
     assertTrue(db.repository(RateLimitRepository.class).deleteFull() > 0);
-    assertEquals(0, (int) db.repository(RateLimitRepository.class).deleteFull());
+    assertEquals(0, db.repository(RateLimitRepository.class).deleteFull());
     assertTrue(tryAcquire(db, "long", 1, HOUR).isPresent());
     assertEquals(Optional.empty(), tryAcquire(db, "short", 1, HOUR));
   }

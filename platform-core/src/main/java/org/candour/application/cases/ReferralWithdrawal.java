@@ -97,7 +97,6 @@ record ReferralWithdrawal(
               reference,
               PublicReferralEvent.Handling.HOLD_PLACED,
               Map.of(PublicReferralEvent.REASON, reason));
-      PartnershipJournal journal = PartnershipJournal.of(context.request());
       PartnershipJournal.append(context.forFollowUp(), List.of(held));
       referrals().hold(context.partnership(), reference, true);
     }

@@ -89,6 +89,7 @@ public record CommandContext(RequestContext request, CommandOptions options, Fil
     return request.load(caseId);
   }
 
+  /** Returns the context without the date or reason, which belong only with the main entry. */
   public CommandContext forFollowUp() {
     return new CommandContext(request, options.forFollowUp());
   }
