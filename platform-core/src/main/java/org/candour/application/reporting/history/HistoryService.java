@@ -86,7 +86,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
                     .read(user, later -> repository(later).all(later.partnership()))
                     .orElse(List.of())),
         contents == HistoryContents.ACTIONS
-            ? PlanHolders.of(visible, cases, LondonTime.dayOf(request.now()))
+            ? PlanHolders.of(visible, cases, request.today())
             : visible,
         cases.stream().map(CaseRow::reference).collect(Collectors.toSet()),
         request.now());
@@ -218,9 +218,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         request -> {
           Optional<T> shown = canRead(request) ? query.apply(request) : Optional.empty();
           if (shown.isPresent()) {
-            request
-                .accessLog()
-                .logPaper(request.caller(), title, false, Ids.ofPartnership(request.partnership()));
+            request.logPaper(title, Ids.ofPartnership(request.partnership()));
           }
           return shown;
         });
@@ -343,11 +341,10 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   /** Read the journal before the history, so that a change in between is a write conflict. */
   static void append(
       CommandContext context, PartnershipData.StoredJournal journal, HistoryEvent event) {
-    PartnershipJournal.of(context.request())
-        .append(journal, context.proposal(List.of(event)), false, context.caller().framework());
+    PartnershipJournal.append(context, journal, List.of(event));
   }
 
   private static HistoryRepository repository(RequestContext request) {
-    return request.tx().repository(HistoryRepository.class);
+    return request.repository(HistoryRepository.class);
   }
 }
