@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -102,9 +103,9 @@ class ActionsTest {
   @Test
   void is_open_again_with_what_is_still_to_be_done() {
     CaseScenario done = agreed.by(PeopleFixtures.NURSE).does(reports(Progress.DONE, "One course."));
-    assertEquals(
-        List.of("Enter what still needs to be done."),
-        CaseScenario.messages(done.by(PeopleFixtures.MANAGER).isRefused(answers(false, ""))));
+    assertMessages(
+        done.by(PeopleFixtures.MANAGER).isRefused(answers(false, "")),
+        "Enter what still needs to be done.");
     CaseScenario again = done.by(PeopleFixtures.MANAGER).does(answers(false, "The second course."));
     assertEquals(State.UNDER_WAY, action(again).state());
     assertEquals(Optional.empty(), action(again).outcome());
@@ -138,24 +139,22 @@ class ActionsTest {
   void takes_files_from_its_owner() {
     JournalEvent file = CaseScenario.attaches("action-1", Optional.empty());
     agreed.by(PeopleFixtures.CLERK).does(file);
-    assertEquals(
-        List.of(
-            "Files can only be attached to this action by Northshire ICB or the business unit."),
-        CaseScenario.messages(agreed.by(PeopleFixtures.OFFICER).isRefused(file)));
+    assertMessages(
+        agreed.by(PeopleFixtures.OFFICER).isRefused(file),
+        "Files can only be attached to this action by Northshire ICB or the business unit.");
   }
 
   @Test
   void gets_reminders_while_it_is_open() {
     JournalEvent reminds = new ActionPlanEvent.ActionsReminded(java.util.Set.of("action-1"));
     agreed.by(PeopleFixtures.MANAGER).does(reminds);
-    assertEquals(
-        List.of("One of these actions is no longer outstanding."),
-        CaseScenario.messages(
-            agreed
-                .by(PeopleFixtures.NURSE)
-                .does(reports(Progress.DONE, "Both."))
-                .by(PeopleFixtures.MANAGER)
-                .isRefused(reminds)));
+    assertMessages(
+        agreed
+            .by(PeopleFixtures.NURSE)
+            .does(reports(Progress.DONE, "Both."))
+            .by(PeopleFixtures.MANAGER)
+            .isRefused(reminds),
+        "One of these actions is no longer outstanding.");
   }
 
   @Test
@@ -180,10 +179,9 @@ class ActionsTest {
             Optional.of(PeopleFixtures.OFFICER),
             day("Thu 30 Apr 2026"),
             Map.of("reason", new Value.Text("They run the courses now.")));
-    assertEquals(
-        List.of("Enter a reason for the change."),
-        CaseScenario.messages(
-            agreed.by(PeopleFixtures.MANAGER).isRefused(changed.withAnswers(Map.of()))));
+    assertMessages(
+        agreed.by(PeopleFixtures.MANAGER).isRefused(changed.withAnswers(Map.of())),
+        "Enter a reason for the change.");
     ActionStatus action = action(agreed.by(PeopleFixtures.MANAGER).does(changed));
     assertEquals(Optional.of(PeopleFixtures.OFFICER), action.person());
     assertEquals(day("Thu 30 Apr 2026"), action.by());
@@ -221,10 +219,9 @@ class ActionsTest {
             .agency());
     JournalEvent withdrawal = CaseScenario.withdraws(agreed.last().sequence());
     agreed.by(PeopleFixtures.MANAGER).does(withdrawal);
-    assertEquals(
-        List.of(
-            "You cannot withdraw an action that is overdue or was closed without being completed."),
-        CaseScenario.messages(overdue.by(PeopleFixtures.MANAGER).isRefused(withdrawal)));
+    assertMessages(
+        overdue.by(PeopleFixtures.MANAGER).isRefused(withdrawal),
+        "You cannot withdraw an action that is overdue or was closed without being completed.");
 
     Instant now = overdue.assessment().about();
     Proposal ofReleasedClient =
@@ -248,12 +245,11 @@ class ActionsTest {
   void keeps_the_report_that_was_signed_off() {
     CaseScenario refused = agreed.by(PeopleFixtures.NURSE).does(reports(Progress.CANNOT, "No."));
     CaseScenario closed = refused.by(PeopleFixtures.MANAGER).does(answers(true, ""));
-    assertEquals(
-        List.of("You cannot withdraw an update that has been signed off."),
-        CaseScenario.messages(
-            closed
-                .by(PeopleFixtures.MANAGER)
-                .isRefused(CaseScenario.withdraws(refused.last().sequence()))));
+    assertMessages(
+        closed
+            .by(PeopleFixtures.MANAGER)
+            .isRefused(CaseScenario.withdraws(refused.last().sequence())),
+        "You cannot withdraw an update that has been signed off.");
   }
 
   @Test
@@ -268,14 +264,13 @@ class ActionsTest {
             Optional.empty(),
             day("Mon 2 Mar 2026"),
             Map.of());
-    assertEquals(
-        List.of(
-            "That step is not part of this review.",
-            "Enter the action to be taken.",
-            "That recommendation is not part of this case.",
-            "Select the agency responsible for the action. Did you mean “police”?",
-            "2 March 2026 is before the date this was agreed."),
-        CaseScenario.messages(referred.by(PeopleFixtures.MANAGER).isRefused(wrong)));
+    assertMessages(
+        referred.by(PeopleFixtures.MANAGER).isRefused(wrong),
+        "That step is not part of this review.",
+        "Enter the action to be taken.",
+        "That recommendation is not part of this case.",
+        "Select the agency responsible for the action. Did you mean “police”?",
+        "2 March 2026 is before the date this was agreed.");
   }
 
   @Test

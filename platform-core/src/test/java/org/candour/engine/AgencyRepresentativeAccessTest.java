@@ -1,11 +1,11 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,6 @@ import java.util.Set;
 import org.candour.domain.body.Eligibility;
 import org.candour.domain.body.Post;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.framework.Framework;
@@ -26,7 +25,6 @@ import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.AccessDecision;
-import org.candour.engine.assessment.CaseFile;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +35,7 @@ class AgencyRepresentativeAccessTest {
 
   /** The police made the referral; the council, the police and health are asked for returns. */
   private static final CaseScenario ASKED =
-      with(CaseScenario.referred().asked(), works(AIDE, "icb"));
+      CaseScenario.referred().asked().appointing(works(AIDE, "icb"));
 
   private static final CaseScenario SET =
       ASKED.by(PeopleFixtures.MANAGER).does(contact(PeopleFixtures.CLERK, "icb"));
@@ -45,33 +43,6 @@ class AgencyRepresentativeAccessTest {
   private static Appointment works(PersonId person, String agency) {
     return new Appointment(
         person, agency, new WorksFor(agency), day("Mon 1 Jan 2024"), Optional.empty());
-  }
-
-  private static CaseScenario with(CaseScenario story, Appointment... more) {
-    List<Appointment> all = new ArrayList<>(story.caseFile().appointments().all());
-    all.addAll(List.of(more));
-    return holding(story, all);
-  }
-
-  private static CaseScenario without(CaseScenario story, PersonId person) {
-    return holding(
-        story,
-        story.caseFile().appointments().all().stream()
-            .filter(a -> !a.person().equals(person))
-            .toList());
-  }
-
-  private static CaseScenario holding(CaseScenario story, List<Appointment> all) {
-    CaseFile caseFile = story.caseFile();
-    return new CaseScenario(
-        new CaseFile(
-            caseFile.subject(),
-            caseFile.journal(),
-            caseFile.frameworks(),
-            caseFile.calendar(),
-            new Appointments(all)),
-        story.now(),
-        story.why());
   }
 
   private static TakesPart contact(PersonId person, String agency) {
@@ -94,7 +65,7 @@ class AgencyRepresentativeAccessTest {
 
   @Test
   void the_referrer_has_access_but_their_colleagues_do_not() {
-    CaseScenario referred = with(CaseScenario.referred(), works(AIDE, "police"));
+    CaseScenario referred = CaseScenario.referred().appointing(works(AIDE, "police"));
     assertEquals(
         List.of("Referred the case for Northshire Police"),
         accessReasons(referred, PeopleFixtures.OFFICER));
@@ -127,7 +98,7 @@ class AgencyRepresentativeAccessTest {
 
   @Test
   void or_all_of_its_people_where_it_has_no_member_there() {
-    CaseScenario nobody = without(ASKED, PeopleFixtures.NURSE);
+    CaseScenario nobody = ASKED.without(PeopleFixtures.NURSE);
     assertTrue(hasAccess(nobody, PeopleFixtures.CLERK));
     assertTrue(hasAccess(nobody, AIDE));
     CaseScenario set = nobody.by(PeopleFixtures.MANAGER).does(contact(PeopleFixtures.CLERK, "icb"));
@@ -137,10 +108,8 @@ class AgencyRepresentativeAccessTest {
 
   @Test
   void or_the_holder_of_the_contact_post_in_the_policy() {
-    CaseScenario kept =
-        CaseScenario.referred(CaseScenario.blank(WITH_CONTACTS, "Mon 2 Mar 2026 9:00"), false)
-            .asked();
-    CaseScenario staffed = with(kept, works(AIDE, "icb"), holds(AIDE, "icb", "contact"));
+    CaseScenario kept = CaseScenario.referredUnder(WITH_CONTACTS).asked();
+    CaseScenario staffed = kept.appointing(works(AIDE, "icb"), holds(AIDE, "icb", "contact"));
     assertTrue(hasAccess(staffed, AIDE));
     assertFalse(hasAccess(staffed, PeopleFixtures.CLERK));
     assertEquals(
@@ -167,23 +136,20 @@ class AgencyRepresentativeAccessTest {
     assertEquals(List.of("Representative of Northshire ICB"), accessReasons(named, AIDE));
     assertFalse(
         hasAccess(named.by(PeopleFixtures.CLERK).does(new TakesPartNoLonger("icb", AIDE)), AIDE));
-    assertEquals(
-        List.of(
-            "Representatives of Northshire ICB can only be changed by its contact for this"
-                + " case or by the business unit."),
-        CaseScenario.messages(named.by(AIDE).isRefused(new TakesPartNoLonger("icb", AIDE))));
+    assertMessages(
+        named.by(AIDE).isRefused(new TakesPartNoLonger("icb", AIDE)),
+        "Representatives of Northshire ICB can only be changed by its contact for this"
+            + " case or by the business unit.");
   }
 
   @Test
   void the_business_unit_can_replace_the_contact() {
-    assertEquals(
-        List.of("Only the business unit can set an agency’s contact."),
-        CaseScenario.messages(SET.by(PeopleFixtures.CLERK).isRefused(contact(AIDE, "icb"))));
-    assertEquals(
-        List.of("Only the business unit can set an agency’s contact."),
-        CaseScenario.messages(
-            SET.by(PeopleFixtures.CLERK)
-                .isRefused(new TakesPartNoLonger("icb", PeopleFixtures.CLERK))));
+    assertMessages(
+        SET.by(PeopleFixtures.CLERK).isRefused(contact(AIDE, "icb")),
+        "Only the business unit can set an agency’s contact.");
+    assertMessages(
+        SET.by(PeopleFixtures.CLERK).isRefused(new TakesPartNoLonger("icb", PeopleFixtures.CLERK)),
+        "Only the business unit can set an agency’s contact.");
     CaseScenario next = SET.by(PeopleFixtures.MANAGER).does(contact(AIDE, "icb"));
     assertEquals(List.of("Contact for Northshire ICB"), accessReasons(next, AIDE));
     assertEquals(
@@ -192,28 +158,24 @@ class AgencyRepresentativeAccessTest {
 
   @Test
   void a_person_from_another_agency_cannot_name_or_be_named() {
-    assertEquals(
-        List.of("That person has no role with Northshire ICB."),
-        CaseScenario.messages(
-            SET.by(PeopleFixtures.CLERK).isRefused(answers(PeopleFixtures.OFFICER, "icb"))));
+    assertMessages(
+        SET.by(PeopleFixtures.CLERK).isRefused(answers(PeopleFixtures.OFFICER, "icb")),
+        "That person has no role with Northshire ICB.");
     assertEquals(
         1,
         SET.by(PeopleFixtures.CLERK).isRefused(answers(PeopleFixtures.OFFICER, "police")).size());
     assertEquals(1, SET.by(PeopleFixtures.OFFICER).isRefused(answers(AIDE, "icb")).size());
-    assertEquals(
-        List.of("That person has no role with Northshire Council."),
-        CaseScenario.messages(
-            SET.by(PeopleFixtures.MANAGER)
-                .isRefused(contact(PeopleFixtures.SCRUTINEER, "council"))));
+    assertMessages(
+        SET.by(PeopleFixtures.MANAGER).isRefused(contact(PeopleFixtures.SCRUTINEER, "council")),
+        "That person has no role with Northshire Council.");
   }
 
   @Test
   void an_unknown_or_uninvolved_agency_cannot_have_a_representative() {
     assertEquals(1, SET.by(PeopleFixtures.MANAGER).isRefused(contact(AIDE, "fire")).size());
-    assertEquals(
-        List.of("Northshire Schools is not involved in this case."),
-        CaseScenario.messages(
-            SET.by(PeopleFixtures.MANAGER).isRefused(contact(PeopleFixtures.HEAD, "schools"))));
+    assertMessages(
+        SET.by(PeopleFixtures.MANAGER).isRefused(contact(PeopleFixtures.HEAD, "schools")),
+        "Northshire Schools is not involved in this case.");
     CaseScenario named =
         SET.by(PeopleFixtures.MANAGER).does(new AgenciesNamed("r1", Set.of("schools")));
     assertTrue(
@@ -226,9 +188,9 @@ class AgencyRepresentativeAccessTest {
   void a_conflicted_or_already_named_person_cannot_be_named() {
     CaseScenario excluded =
         SET.by(PeopleFixtures.MANAGER).does(new ConflictDeclared(AIDE, Map.of()));
-    assertEquals(
-        List.of("That person has a conflict of interest in this case."),
-        CaseScenario.messages(excluded.by(PeopleFixtures.CLERK).isRefused(answers(AIDE, "icb"))));
+    assertMessages(
+        excluded.by(PeopleFixtures.CLERK).isRefused(answers(AIDE, "icb")),
+        "That person has a conflict of interest in this case.");
     assertEquals(
         1, SET.by(PeopleFixtures.MANAGER).isRefused(contact(PeopleFixtures.CLERK, "icb")).size());
     assertEquals(
@@ -238,7 +200,7 @@ class AgencyRepresentativeAccessTest {
   @Test
   void a_person_who_leaves_the_agency_loses_access_whatever_their_other_roles() {
     CaseScenario left =
-        with(without(SET, PeopleFixtures.CLERK), works(PeopleFixtures.CLERK, "schools"));
+        SET.without(PeopleFixtures.CLERK).appointing(works(PeopleFixtures.CLERK, "schools"));
     assertFalse(hasAccess(left, PeopleFixtures.CLERK));
   }
 

@@ -94,21 +94,11 @@ class AgencyStepOwnershipTest {
   }
 
   private static CaseScenario askedFor(Step returns) {
-    ReviewType plain = PathwayFixtures.rapidReview(10);
-    return asked(
-        PathwayFixtures.with(
-            plain,
-            plain.steps().stream()
-                .map(step -> step.id().equals("returns") ? returns : step)
-                .toList()));
+    return asked(PathwayFixtures.changing("returns", plain -> returns));
   }
 
   private static CaseScenario asked(ReviewType type) {
-    return CaseScenario.referred(
-            CaseScenario.blank(
-                Northshire.version(1, day("Thu 1 Jan 2026"), type), "Mon 2 Mar 2026 9:00"),
-            false)
-        .asked();
+    return CaseScenario.referredUnder(Northshire.first(type)).asked();
   }
 
   private static List<String> hiddenFrom(PersonId person, String post) {

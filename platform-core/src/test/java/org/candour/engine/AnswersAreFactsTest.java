@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.fact;
 import static org.candour.engine.CaseScenario.no;
 import static org.candour.engine.CaseScenario.yes;
@@ -48,12 +49,8 @@ class AnswersAreFactsTest {
             List.of(DecisionFixtures.exercise(), DecisionFixtures.option("none")),
             Optional.empty(),
             false));
-    var framework =
-        Northshire.version(
-            1,
-            TestDates.day("Thu 1 Jan 2026"),
-            PathwayFixtures.with(PathwayFixtures.rapidReview(10), steps));
-    return CaseScenario.referred(CaseScenario.blank(framework, "Mon 2 Mar 2026 9:00"), false)
+    var framework = Northshire.first(PathwayFixtures.with(PathwayFixtures.rapidReview(10), steps));
+    return CaseScenario.referredUnder(framework)
         .by(PeopleFixtures.MANAGER)
         .does(fact("died", new Value.NotKnown()));
   }
@@ -102,14 +99,10 @@ class AnswersAreFactsTest {
   void for_the_options_of_the_very_decision_it_comes_with() {
     CaseScenario story = begun();
 
-    assertEquals(
-        List.of(
-            "“Learning exercise” cannot be chosen in this case, because the following does"
-                + " not apply: the child is alive."),
-        CaseScenario.messages(
-            story
-                .by(PeopleFixtures.DIRECTOR)
-                .isRefused(decides("exercise", Map.of("died", yes())))));
+    assertMessages(
+        story.by(PeopleFixtures.DIRECTOR).isRefused(decides("exercise", Map.of("died", yes()))),
+        "“Learning exercise” cannot be chosen in this case, because the following does"
+            + " not apply: the child is alive.");
     CaseScenario decided =
         story.by(PeopleFixtures.DIRECTOR).does(decides("exercise", Map.of("died", no())));
     assertEquals(no(), decided.assessment().facts().of("died"));

@@ -33,9 +33,7 @@ class AssessmentValidityTest {
         PathwayFixtures.duty(
                 "publish", "Publish", "NS-P-02", PathwayFixtures.DIRECTOR, StepGuard.none())
             .step();
-    return CaseScenario.referred(
-        CaseScenario.blank(TimeLimitFixtures.framework(copy, publish), "Mon 2 Mar 2026 9:00"),
-        false);
+    return CaseScenario.referredWith(copy, publish);
   }
 
   /** Returns the length of the interval, having checked that its last instant gives the same. */

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.done;
 import static org.candour.engine.CaseScenario.fact;
 import static org.candour.engine.TestDates.on;
@@ -14,7 +15,6 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
-import org.candour.domain.pathway.NotNearFixture;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.BlackoutDays;
@@ -24,29 +24,21 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Blackout days")
 class BlackoutDayRulesTest {
   private final CaseScenario story =
-      CaseScenario.referred(
-          CaseScenario.blank(
-              TimeLimitFixtures.framework(
-                  PathwayFixtures.duty(
-                          "visit",
-                          "Family seen",
-                          "NS-D-01",
-                          PathwayFixtures.DIRECTOR,
-                          StepGuard.none())
-                      .by(
-                          TimeLimitFixtures.limit(
-                              "NS-D-02",
-                              NotNearFixture.of(
-                                  PathwayFixtures.elapsed(2),
-                                  new DeadlineAnchor.FactDate("aware", "awareness"))),
-                          TimeLimitFixtures.limit(
-                              "NS-D-03",
-                              new TimeLimitShape.NotBetween(
-                                  new BlackoutDays.EachYear(
-                                      MonthDay.of(12, 20), MonthDay.of(1, 2)))))
-                      .step()),
-              "Mon 2 Mar 2026 9:00"),
-          false);
+      CaseScenario.referredWith(
+          PathwayFixtures.duty(
+                  "visit", "Family seen", "NS-D-01", PathwayFixtures.DIRECTOR, StepGuard.none())
+              .by(
+                  TimeLimitFixtures.limit(
+                      "NS-D-02",
+                      new TimeLimitShape.NotNear(
+                          PathwayFixtures.elapsed(2),
+                          new DeadlineAnchor.FactDate("aware", "awareness"),
+                          false)),
+                  TimeLimitFixtures.limit(
+                      "NS-D-03",
+                      new TimeLimitShape.NotBetween(
+                          new BlackoutDays.EachYear(MonthDay.of(12, 20), MonthDay.of(1, 2)))))
+              .step());
 
   private static JournalEvent planned(String day) {
     return new ProgressEvent.DayPlanned("r1", "visit", on(day));
@@ -54,11 +46,10 @@ class BlackoutDayRulesTest {
 
   @Test
   void around_an_event_include_both_end_dates() {
-    assertEquals(
-        List.of(
-            "“Family seen” cannot be on 2 March 2026: not from 25 February 2026 to 3 March"
-                + " 2026, within 2 working days of 27 February 2026."),
-        CaseScenario.messages(story.by(PeopleFixtures.DIRECTOR).isRefused(done("visit"))));
+    assertMessages(
+        story.by(PeopleFixtures.DIRECTOR).isRefused(done("visit")),
+        "“Family seen” cannot be on 2 March 2026: not from 25 February 2026 to 3 March"
+            + " 2026, within 2 working days of 27 February 2026.");
     assertEquals(1, story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Tue 3 Mar 2026")).size());
     assertTrue(
         story.by(PeopleFixtures.DIRECTOR).does(planned("Wed 4 Mar 2026")).last().effective());

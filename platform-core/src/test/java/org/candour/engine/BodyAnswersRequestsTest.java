@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.RuleFixtures.rule;
 import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -16,7 +17,6 @@ import org.candour.domain.journal.AccessEvent.AccessGiven;
 import org.candour.domain.journal.AccessEvent.AnswerAgreed;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.rule.Reason;
 import org.candour.engine.participants.AccessRecord;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -29,30 +29,24 @@ class BodyAnswersRequestsTest {
       new AnswerAgreed(PeopleFixtures.CLERK, AnswerAgreed.Reply.GIVE, Optional.of(UNTIL), Map.of());
 
   private static final CaseScenario ASKED =
-      CaseScenario.referred(
-              CaseScenario.blank(
-                  Northshire.having(
-                      new CaseAccessRules(
-                          List.of(new Owner.OfBody("panel", "Review Panel")),
-                          Optional.empty(),
-                          Optional.of(rule("NS-Z-01", "The panel answers requests.")),
-                          Map.of()),
+      CaseScenario.referredUnder(
+              Northshire.having(
+                  new CaseAccessRules(
+                      List.of(new Owner.OfBody("panel", "Review Panel")),
+                      Optional.empty(),
+                      Optional.of(rule("NS-Z-01", "The panel answers requests.")),
                       Map.of()),
-                  "Mon 2 Mar 2026 9:00"),
-              false)
+                  Map.of()))
           .asked()
           .by(PeopleFixtures.CLERK)
           .does(
               new AccessAsked(
                   PeopleFixtures.CLERK, Map.of(AccessRecord.REASON, new Value.Text("A sibling."))));
 
-  private static List<String> messages(List<Reason> refused) {
-    return refused.stream().map(Reason::message).toList();
-  }
-
   @Test
   void is_not_answered_by_one_of_its_members() {
-    List<String> sentences = messages(ASKED.by(PeopleFixtures.DIRECTOR).isRefused(GIVEN));
+    List<String> sentences =
+        CaseScenario.messages(ASKED.by(PeopleFixtures.DIRECTOR).isRefused(GIVEN));
     assertTrue(
         sentences.toString().contains("not enough members have agreed"), sentences.toString());
   }
@@ -88,17 +82,16 @@ class BodyAnswersRequestsTest {
 
   @Test
   void is_agreed_to_once_by_members_alone() {
-    assertEquals(
-        List.of("You have already agreed to this."),
-        messages(
-            ASKED
-                .by(PeopleFixtures.DIRECTOR)
-                .does(AGREED)
-                .by(PeopleFixtures.DIRECTOR)
-                .isRefused(AGREED)));
-    assertEquals(
-        List.of("Only members of a group that decides access requests can agree to this."),
-        messages(ASKED.by(PeopleFixtures.MANAGER).isRefused(AGREED)));
+    assertMessages(
+        ASKED
+            .by(PeopleFixtures.DIRECTOR)
+            .does(AGREED)
+            .by(PeopleFixtures.DIRECTOR)
+            .isRefused(AGREED),
+        "You have already agreed to this.");
+    assertMessages(
+        ASKED.by(PeopleFixtures.MANAGER).isRefused(AGREED),
+        "Only members of a group that decides access requests can agree to this.");
   }
 
   @Test

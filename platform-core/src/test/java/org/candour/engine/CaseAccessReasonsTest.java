@@ -1,17 +1,16 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent.AccessAsked;
@@ -25,7 +24,6 @@ import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.AccessDecision;
@@ -46,24 +44,8 @@ class CaseAccessReasonsTest {
   private static final CaseScenario REFERRED = staffed(CaseScenario.referred());
 
   private static CaseScenario staffed(CaseScenario story) {
-    List<Appointment> all = new ArrayList<>(PeopleFixtures.APPOINTMENTS.all());
-    all.add(
-        new Appointment(
-            ASSISTANT,
-            "council",
-            new HoldsPost("manager"),
-            day("Mon 1 Jan 2024"),
-            Optional.empty()));
-    CaseFile caseFile = story.caseFile();
-    return new CaseScenario(
-        new CaseFile(
-            caseFile.subject(),
-            caseFile.journal(),
-            caseFile.frameworks(),
-            caseFile.calendar(),
-            new Appointments(all)),
-        story.now(),
-        story.why());
+    return story.appointing(
+        PeopleFixtures.appointment(ASSISTANT, "council", new HoldsPost("manager")));
   }
 
   private static AccessDecision accessDecision(CaseScenario story, PersonId person) {
@@ -96,10 +78,6 @@ class CaseAccessReasonsTest {
     return Map.of(AccessRecord.REASON, new Value.Text(reason));
   }
 
-  private static List<String> messages(List<Reason> reasons) {
-    return reasons.stream().map(Reason::message).toList();
-  }
-
   @Nested
   class By_role {
     @Test
@@ -117,32 +95,16 @@ class CaseAccessReasonsTest {
       var manager =
           new Appointment(both, "council", new HoldsPost("manager"), since, Optional.empty());
       var other = new Appointment(both, "fire", new HoldsPost("other"), since, Optional.empty());
-      CaseScenario holdsBoth = held(List.of(manager, other));
+      CaseScenario holdsBoth = REFERRED.appointing(manager, other);
       assertTrue(hasAccess(holdsBoth, both));
       assertTrue(Engine.decidesAccessRequests(holdsBoth.caseFile(), holdsBoth.assessment(), both));
       assertTrue(everyCase(holdsBoth, both));
       CaseScenario left =
-          held(
-              List.of(
-                  manager.withEnd(Optional.of(LondonTime.dayOf(now)), Optional.of(now)), other));
+          REFERRED.appointing(
+              manager.withEnd(Optional.of(LondonTime.dayOf(now)), Optional.of(now)), other);
       assertFalse(hasAccess(left, both), () -> accessReasons(left, both).toString());
       assertFalse(Engine.decidesAccessRequests(left.caseFile(), left.assessment(), both));
       assertFalse(everyCase(left, both), "nor in lists");
-    }
-
-    private static CaseScenario held(List<Appointment> appointments) {
-      CaseFile caseFile = REFERRED.caseFile();
-      List<Appointment> all = new ArrayList<>(caseFile.appointments().all());
-      all.addAll(appointments);
-      return new CaseScenario(
-          new CaseFile(
-              caseFile.subject(),
-              caseFile.journal(),
-              caseFile.frameworks(),
-              caseFile.calendar(),
-              new Appointments(all)),
-          REFERRED.now(),
-          REFERRED.why());
     }
 
     private static boolean everyCase(CaseScenario story, PersonId person) {
@@ -320,34 +282,32 @@ class CaseAccessReasonsTest {
 
     @Test
     void is_asked_with_a_reason_and_for_oneself() {
-      assertEquals(
-          List.of("Enter why you need access."),
-          messages(
-              REFERRED
-                  .by(PeopleFixtures.CLERK)
-                  .isRefused(new AccessAsked(PeopleFixtures.CLERK, Map.of()))));
-      assertEquals(
-          List.of("You cannot request access for another person."),
-          messages(
-              REFERRED
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(new AccessAsked(PeopleFixtures.CLERK, because("A sibling.")))));
+      assertMessages(
+          REFERRED
+              .by(PeopleFixtures.CLERK)
+              .isRefused(new AccessAsked(PeopleFixtures.CLERK, Map.of())),
+          "Enter why you need access.");
+      assertMessages(
+          REFERRED
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(new AccessAsked(PeopleFixtures.CLERK, because("A sibling."))),
+          "You cannot request access for another person.");
     }
 
     @Test
     void is_answered_by_the_business_unit_for_a_time_and_only_when_it_was_asked() {
-      assertEquals(
-          List.of("Access requests are decided by the business unit."),
-          messages(asked.by(PeopleFixtures.DIRECTOR).isRefused(given("Mon 9 Mar 2026"))));
-      assertEquals(
-          List.of("That person has no access request awaiting a decision."),
-          messages(REFERRED.by(PeopleFixtures.MANAGER).isRefused(given("Mon 9 Mar 2026"))));
-      assertEquals(
-          List.of("The end date must be today or in the future."),
-          messages(asked.by(PeopleFixtures.MANAGER).isRefused(given("Sun 1 Mar 2026"))));
-      assertEquals(
-          List.of("The end date must be on or before 3 March 2027."),
-          messages(asked.by(PeopleFixtures.MANAGER).isRefused(given("Thu 4 Mar 2027"))));
+      assertMessages(
+          asked.by(PeopleFixtures.DIRECTOR).isRefused(given("Mon 9 Mar 2026")),
+          "Access requests are decided by the business unit.");
+      assertMessages(
+          REFERRED.by(PeopleFixtures.MANAGER).isRefused(given("Mon 9 Mar 2026")),
+          "That person has no access request awaiting a decision.");
+      assertMessages(
+          asked.by(PeopleFixtures.MANAGER).isRefused(given("Sun 1 Mar 2026")),
+          "The end date must be today or in the future.");
+      assertMessages(
+          asked.by(PeopleFixtures.MANAGER).isRefused(given("Thu 4 Mar 2027")),
+          "The end date must be on or before 3 March 2027.");
     }
 
     @Test
@@ -356,9 +316,9 @@ class CaseAccessReasonsTest {
           asked
               .by(PeopleFixtures.MANAGER)
               .does(new ConflictDeclared(PeopleFixtures.CLERK, Map.of()));
-      assertEquals(
-          List.of("That person has a conflict of interest in this case."),
-          messages(excluded.by(PeopleFixtures.MANAGER).isRefused(given("Mon 9 Mar 2026"))));
+      assertMessages(
+          excluded.by(PeopleFixtures.MANAGER).isRefused(given("Mon 9 Mar 2026")),
+          "That person has a conflict of interest in this case.");
     }
   }
 
@@ -401,12 +361,11 @@ class CaseAccessReasonsTest {
     @Test
     void but_the_last_of_the_business_unit_stays() {
       CaseScenario caseScenario = excluded(ASSISTANT);
-      assertEquals(
-          List.of("This would leave no one in the business unit able to open the case."),
-          messages(
-              caseScenario
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(new ConflictDeclared(PeopleFixtures.MANAGER, Map.of()))));
+      assertMessages(
+          caseScenario
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(new ConflictDeclared(PeopleFixtures.MANAGER, Map.of())),
+          "This would leave no one in the business unit able to open the case.");
     }
 
     @Test

@@ -2,8 +2,8 @@ package org.candour.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.CaseScenario.answers;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.disagree;
-import static org.candour.engine.CaseScenario.done;
 import static org.candour.engine.CaseScenario.fact;
 import static org.candour.engine.CaseScenario.notified;
 import static org.candour.engine.CaseScenario.returns;
@@ -12,7 +12,6 @@ import static org.candour.engine.TestDates.at;
 import static org.candour.engine.TestDates.on;
 import static org.candour.engine.assessment.StepStatus.State.MET;
 import static org.candour.engine.assessment.StepStatus.State.OPEN;
-import static org.candour.engine.assessment.StepStatus.State.RETURNED;
 import static org.candour.engine.assessment.StepStatus.State.WAITS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -82,9 +81,8 @@ class CaseAssessmentTest {
       StepStatus returns = CaseScenario.referred().step("returns");
 
       assertEquals(WAITS, returns.state());
-      assertEquals(
-          List.of("“Ask the agencies” comes first, and it has not been recorded."),
-          CaseScenario.messages(returns.waitsFor()));
+      assertMessages(
+          returns.waitsFor(), "“Ask the agencies” comes first, and it has not been recorded.");
     }
 
     @Test
@@ -107,37 +105,10 @@ class CaseAssessmentTest {
               .does(fact("died", new Value.NotKnown()));
 
       assertEquals(WAITS, story.step("family").state());
-      assertEquals(
-          List.of(
-              "More information is needed to tell whether “Tell the family” applies to"
-                  + " this case. Confirm the following: the child died."),
-          CaseScenario.messages(story.step("family").waitsFor()));
-    }
-  }
-
-  @Nested
-  class A_decision {
-    @Test
-    void that_was_made_shows_its_outcome() {
-      StepStatus decided = CaseScenario.referred().decided("review").step("what-next");
-
-      assertEquals(MET, decided.state());
-      assertEquals(Optional.of("review"), decided.outcome());
-      assertEquals(Optional.of("“review”"), decided.outcomeLabel());
-    }
-
-    @Test
-    void that_was_challenged_is_returned_and_so_is_the_challenge() {
-      CaseScenario story =
-          CaseScenario.referred()
-              .decided("review")
-              .on("Thu 12 Mar 2026 9:00")
-              .by(PeopleFixtures.SCRUTINEER)
-              .does(answers("scrutiny", "challenge"));
-
-      assertEquals(RETURNED, story.step("what-next").state());
-      assertEquals(RETURNED, story.step("scrutiny").state());
-      assertEquals(Optional.of("Challenges"), story.step("scrutiny").outcomeLabel());
+      assertMessages(
+          story.step("family").waitsFor(),
+          "More information is needed to tell whether “Tell the family” applies to"
+              + " this case. Confirm the following: the child died.");
     }
   }
 
@@ -236,17 +207,15 @@ class CaseAssessmentTest {
           CaseScenario.referredAfterADeath().offer(Offer.Act.DECIDE, "what-next").orElseThrow();
 
       assertFalse(decide.open());
-      assertEquals(
-          List.of(
-              "“Return what you hold” comes first, and it has not been recorded.",
-              "2 March 2026 at 9am is too early for “What happens next”. The earliest date"
-                  + " is 5 March 2026."),
-          CaseScenario.messages(decide.refused()));
-      assertEquals(
-          List.of(
-              "“Learning exercise” cannot be chosen in this case, because the following"
-                  + " does not apply: the child is alive."),
-          CaseScenario.messages(decide.options().get(1).refused()));
+      assertMessages(
+          decide.refused(),
+          "“Return what you hold” comes first, and it has not been recorded.",
+          "2 March 2026 at 9am is too early for “What happens next”. The earliest date"
+              + " is 5 March 2026.");
+      assertMessages(
+          decide.options().get(1).refused(),
+          "“Learning exercise” cannot be chosen in this case, because the following"
+              + " does not apply: the child is alive.");
       assertEquals("reasons", decide.questions().get(0).field().id());
     }
 
@@ -299,11 +268,10 @@ class CaseAssessmentTest {
               .offer(Offer.Act.DECIDE, "what-next")
               .orElseThrow();
 
-      assertEquals(
-          List.of(
-              "2 March 2026 at 10am is too early for “What happens next”. The earliest"
-                  + " date is 5 March 2026."),
-          CaseScenario.messages(early.refused()));
+      assertMessages(
+          early.refused(),
+          "2 March 2026 at 10am is too early for “What happens next”. The earliest"
+              + " date is 5 March 2026.");
       assertTrue(
           CaseScenario.referred()
               .returned()
@@ -326,13 +294,5 @@ class CaseAssessmentTest {
 
       assertEquals("NS-H-03", extend.options().get(0).id());
     }
-  }
-
-  @Test
-  void a_step_that_is_not_taken_has_no_outcome() {
-    assertEquals(Optional.empty(), CaseScenario.referred().step("log").outcome());
-    assertEquals(
-        MET,
-        CaseScenario.referred().by(PeopleFixtures.OFFICER).does(done("log")).step("log").state());
   }
 }

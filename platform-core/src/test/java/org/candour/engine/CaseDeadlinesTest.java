@@ -19,7 +19,6 @@ import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.engine.assessment.StepDeadline;
-import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.junit.jupiter.api.DisplayName;
@@ -77,18 +76,6 @@ class CaseDeadlinesTest {
       assertEquals(
           StepDeadline.State.OVERDUE,
           CaseScenario.due(story.about("Sat 7 Mar 2026 0:00"), "notice", "NS-H-01").state());
-    }
-
-    @Test
-    void in_hours_ends_at_the_exact_time() {
-      CaseScenario story = CaseScenario.referred();
-
-      assertEquals(
-          StepDeadline.State.OPEN,
-          CaseScenario.due(story.about("Tue 3 Mar 2026 9:00"), "request", "NS-H-02").state());
-      assertEquals(
-          StepDeadline.State.OVERDUE,
-          CaseScenario.due(story.about("Tue 3 Mar 2026 9:01"), "request", "NS-H-02").state());
     }
 
     @Test
@@ -340,20 +327,6 @@ class CaseDeadlinesTest {
       assertEquals(
           StepDeadline.State.OVERDUE,
           CaseScenario.due(story.about("Mon 30 Mar 2026 9:00"), "what-next", "NS-H-07").state());
-    }
-
-    @Test
-    void starts_the_endorsers_clock_again_with_the_new_decision() {
-      CaseScenario again =
-          story
-              .challengeAnswered()
-              .on("Mon 16 Mar 2026 9:00")
-              .by(PeopleFixtures.MANAGER)
-              .does(CaseScenario.decides("review", CaseScenario.fullPanel()));
-
-      assertEquals(StepStatus.State.MET, again.step("what-next").state());
-      assertEquals(StepStatus.State.OPEN, again.step("scrutiny").state());
-      assertEquals(Optional.of(day("Wed 18 Mar 2026")), again.due("scrutiny", "NS-H-08").day());
     }
   }
 

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.RuleFixtures.yes;
 import static org.candour.engine.TestDates.at;
 import static org.candour.engine.TestDates.day;
@@ -200,9 +201,9 @@ class CaseLevelDutiesTest {
     @Test
     void to_do_twice_what_was_done() {
       CaseScenario told = referred.by(PeopleFixtures.MANAGER).does(done("told"));
-      assertEquals(
-          List.of("“Council told” has already been recorded."),
-          CaseScenario.messages(told.by(PeopleFixtures.MANAGER).isRefused(done("told"))));
+      assertMessages(
+          told.by(PeopleFixtures.MANAGER).isRefused(done("told")),
+          "“Council told” has already been recorded.");
     }
 
     @Test
@@ -215,21 +216,18 @@ class CaseLevelDutiesTest {
 
     @Test
     void to_name_agencies() {
-      assertEquals(
-          List.of("Select the review that the agencies are being added to."),
-          CaseScenario.messages(
-              referred
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(
-                      new AgencyEvent.AgenciesNamed(ReviewType.OF_CASE, Set.of("council")))));
+      assertMessages(
+          referred
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(new AgencyEvent.AgenciesNamed(ReviewType.OF_CASE, Set.of("council"))),
+          "Select the review that the agencies are being added to.");
     }
 
     @Test
     void a_duty_where_its_framework_says_nothing() {
-      assertEquals(
-          List.of("The policy has no tasks that belong to the case as a whole."),
-          CaseScenario.messages(
-              CaseScenario.referred().by(PeopleFixtures.MANAGER).isRefused(done("told"))));
+      assertMessages(
+          CaseScenario.referred().by(PeopleFixtures.MANAGER).isRefused(done("told")),
+          "The policy has no tasks that belong to the case as a whole.");
     }
   }
 }

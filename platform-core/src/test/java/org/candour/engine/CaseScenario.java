@@ -1,21 +1,23 @@
 package org.candour.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.TestDates.at;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.body.Actor;
-import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.Register;
 import org.candour.domain.body.SeatResolver;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
@@ -33,6 +35,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Reason;
@@ -95,6 +98,38 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
             new ReviewEvent.CaseOpened("NS-1"),
             new ReviewEvent.FactsRecorded(facts),
             opened("rapid", "police"));
+  }
+
+  /** As {@link #referred()}, under this framework alone. */
+  public static CaseScenario referredUnder(Framework framework) {
+    return referred(blank(framework, "Mon 2 Mar 2026 9:00"), false);
+  }
+
+  /** As {@link #referred()}, for a rapid review that has only these steps. */
+  public static CaseScenario referredWith(Step... steps) {
+    return referredUnder(Northshire.withSteps(steps));
+  }
+
+  /** Returns the same case with these appointments as well. */
+  CaseScenario appointing(Appointment... more) {
+    return holding(Stream.concat(caseFile.appointments().all().stream(), Stream.of(more)));
+  }
+
+  /** Returns the same case without a person's appointments. */
+  CaseScenario without(PersonId person) {
+    return holding(
+        caseFile.appointments().all().stream().filter(held -> !held.person().equals(person)));
+  }
+
+  private CaseScenario holding(Stream<Appointment> all) {
+    CaseFile staffed =
+        new CaseFile(
+            caseFile.subject(),
+            caseFile.journal(),
+            caseFile.frameworks(),
+            caseFile.calendar(),
+            new Appointments(all.toList()));
+    return new CaseScenario(staffed, now, why);
   }
 
   static ReviewEvent.ReviewOpened opened(String type, String agency) {
@@ -188,15 +223,8 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
     if (ruling instanceof Ruling.Refused refused) {
       throw new AssertionError("refused: " + messages(refused.reasons()));
     }
-    List<JournalEntry> longer = new ArrayList<>(caseFile.journal());
-    longer.addAll(((Ruling.Admitted) ruling).entries());
     CaseFile appended =
-        new CaseFile(
-            caseFile.subject(),
-            longer,
-            caseFile.frameworks(),
-            caseFile.calendar(),
-            caseFile.appointments());
+        caseFile.withJournal(caseFile.journal().plus(((Ruling.Admitted) ruling).entries()));
     return new CaseScenario(appended, now, Optional.empty());
   }
 
@@ -206,6 +234,10 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
 
   public static List<String> messages(List<Reason> reasons) {
     return reasons.stream().map(Reason::message).toList();
+  }
+
+  public static void assertMessages(List<Reason> reasons, String... expected) {
+    assertThat(messages(reasons)).containsExactly(expected);
   }
 
   public Assessment assessment() {
@@ -415,11 +447,6 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
                         "Member for " + o.seat().agency().orElse(""),
                         register))
             .toList();
-  }
-
-  static Attendee guest(PersonId person) {
-    return Attendee.guest(
-        person, Optional.empty(), AttendanceClass.INVITEE, MeetingMode.IN_ROOM, "A guest");
   }
 
   /** A return to a step that has no questions of its own. */

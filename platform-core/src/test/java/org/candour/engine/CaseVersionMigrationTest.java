@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.done;
 import static org.candour.engine.CaseScenario.returns;
 import static org.candour.engine.TestDates.at;
@@ -172,8 +173,7 @@ class CaseVersionMigrationTest {
     @Test
     void so_an_answer_that_silence_gave_still_stands() {
       CaseScenario deemed =
-          CaseScenario.referred(
-                  CaseScenario.blank(Northshire.deemingAgreement(), "Mon 2 Mar 2026 9:00"), false)
+          CaseScenario.referredUnder(Northshire.deemingAgreement())
               .decided("review")
               .on("Fri 5 Jun 2026 9:00")
               .by(PeopleFixtures.MANAGER)
@@ -217,13 +217,12 @@ class CaseVersionMigrationTest {
 
     @Test
     void unless_it_is_a_current_act_of_the_business_unit() {
-      assertEquals(
-          List.of("Only the business unit can move a case to another policy version."),
-          CaseScenario.messages(story.by(PeopleFixtures.OFFICER).isRefused(SECOND)));
-      assertEquals(
-          List.of("A move to another policy version cannot be backdated."),
-          CaseScenario.messages(
-              story.by(PeopleFixtures.MANAGER).isRefusedToReport(on("Mon 1 Jun 2026"), SECOND)));
+      assertMessages(
+          story.by(PeopleFixtures.OFFICER).isRefused(SECOND),
+          "Only the business unit can move a case to another policy version.");
+      assertMessages(
+          story.by(PeopleFixtures.MANAGER).isRefusedToReport(on("Mon 1 Jun 2026"), SECOND),
+          "A move to another policy version cannot be backdated.");
     }
 
     @Test
@@ -236,10 +235,9 @@ class CaseVersionMigrationTest {
     @Test
     void for_an_older_version() {
       long sequence = moved.caseFile().journal().size();
-      assertEquals(
-          List.of("A move to another policy version cannot be withdrawn."),
-          CaseScenario.messages(
-              moved.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(sequence))));
+      assertMessages(
+          moved.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(sequence)),
+          "A move to another policy version cannot be withdrawn.");
     }
   }
 

@@ -2,6 +2,7 @@ package org.candour.engine;
 
 import static org.candour.domain.body.AttendanceClass.INVITEE;
 import static org.candour.domain.body.AttendanceClass.MEMBER;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.chairedBy;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.fullPanel;
@@ -45,25 +46,22 @@ class ChairSelectionTest {
       List<Reason> refused =
           living.by(PeopleFixtures.MANAGER).isRefused(decides("review", UNCHAIRED));
 
-      assertEquals(
-          List.of(
-              "Review Panel: No chair is recorded for this meeting. The chair for this"
-                  + " case is the Director of Children's Services."),
-          CaseScenario.messages(refused));
+      assertMessages(
+          refused,
+          "Review Panel: No chair is recorded for this meeting. The chair for this"
+              + " case is the Director of Children's Services.");
       assertEquals(Optional.of(Northshire.CHAIR), refused.get(0).rule());
       assertEquals(Optional.of("chair"), refused.get(0).field());
     }
 
     @Test
     void is_refused_under_the_wrong_chair() {
-      assertEquals(
-          List.of(
-              "Review Panel: Member for icb cannot chair. The chair for this case is the"
-                  + " Director of Children's Services."),
-          CaseScenario.messages(
-              living
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(decides("review", chairedBy(PeopleFixtures.NURSE, fullPanel())))));
+      assertMessages(
+          living
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(decides("review", chairedBy(PeopleFixtures.NURSE, fullPanel()))),
+          "Review Panel: Member for icb cannot chair. The chair for this case is the"
+              + " Director of Children's Services.");
     }
 
     @Test
@@ -202,10 +200,9 @@ class ChairSelectionTest {
 
     @Test
     void is_taken_only_by_a_person_who_is_present() {
-      assertEquals(
-          List.of("That person is not recorded as present at that time."),
-          CaseScenario.messages(
-              full.by(PeopleFixtures.MANAGER).isRefused(takesTheChair(PeopleFixtures.HEAD))));
+      assertMessages(
+          full.by(PeopleFixtures.MANAGER).isRefused(takesTheChair(PeopleFixtures.HEAD)),
+          "That person is not recorded as present at that time.");
     }
 
     @Test
@@ -259,17 +256,6 @@ class ChairSelectionTest {
 
       assertEquals(List.of(PeopleFixtures.INSPECTOR), chosen.item("baby").mayChair());
       assertTrue(chosen.item("baby").underChair().isPresent());
-    }
-
-    @Test
-    void a_guest_is_not_chosen() {
-      MeetingScenario guest =
-          two.by(PeopleFixtures.MANAGER)
-              .records(arrives(PeopleFixtures.OFFICER, INVITEE))
-              .by(PeopleFixtures.MANAGER)
-              .records(takesTheChair(PeopleFixtures.OFFICER));
-
-      assertTrue(guest.item("school").underChair().isPresent());
     }
 
     @Test

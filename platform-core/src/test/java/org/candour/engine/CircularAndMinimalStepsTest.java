@@ -16,7 +16,6 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimit;
@@ -27,14 +26,6 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Circular and minimal step definitions")
 class CircularAndMinimalStepsTest {
-
-  private static CaseScenario of(Step... steps) {
-    ReviewType rapid = PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(steps));
-    return CaseScenario.referred(
-        CaseScenario.blank(
-            Northshire.version(1, day("Thu 1 Jan 2026"), rapid), "Mon 2 Mar 2026 9:00"),
-        false);
-  }
 
   private static Step step(String id) {
     return PathwayFixtures.rapidReview(10).step(id).orElseThrow();
@@ -57,7 +48,7 @@ class CircularAndMinimalStepsTest {
             decides.escalationPath(),
             false);
     CaseScenario decided =
-        of(answering, step("scrutiny"))
+        CaseScenario.referredWith(answering, step("scrutiny"))
             .on("Wed 11 Mar 2026 14:00")
             .by(PeopleFixtures.MANAGER)
             .does(CaseScenario.decides("review", CaseScenario.fullPanel()));
@@ -75,7 +66,7 @@ class CircularAndMinimalStepsTest {
   @Test
   void two_steps_that_wait_for_each_other_do_not_cause_an_infinite_loop() {
     CaseScenario story =
-        of(
+        CaseScenario.referredWith(
             PathwayFixtures.duty(
                     "a", "First", "X-1", PathwayFixtures.DIRECTOR, PathwayFixtures.after("b"))
                 .step(),
@@ -91,9 +82,10 @@ class CircularAndMinimalStepsTest {
   void an_answer_of_each_agency_that_has_no_time_limit_can_be_given() {
     Owner each = new Owner.EachInvolvedAgency("each agency involved");
     CaseScenario story =
-        of(PathwayFixtures.duty("returns", "Return", "X-3", each, StepGuard.none())
-                .answering("return")
-                .step())
+        CaseScenario.referredWith(
+                PathwayFixtures.duty("returns", "Return", "X-3", each, StepGuard.none())
+                    .answering("return")
+                    .step())
             .by(PeopleFixtures.MANAGER)
             .does(new AgencyEvent.AgenciesNamed("r1", Set.of("police")));
 
@@ -119,7 +111,7 @@ class CircularAndMinimalStepsTest {
                     RuleFixtures.rule("X-E", "By the Director."),
                     List.of(PathwayFixtures.DIRECTOR))));
     CaseScenario story =
-        of(
+        CaseScenario.referredWith(
                 PathwayFixtures.duty(
                         "a", "First", "X-1", PathwayFixtures.DIRECTOR, StepGuard.none())
                     .by(limit)

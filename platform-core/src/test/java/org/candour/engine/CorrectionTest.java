@@ -2,6 +2,7 @@ package org.candour.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.CaseScenario.answers;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.chairedBy;
 import static org.candour.engine.CaseScenario.corrects;
 import static org.candour.engine.CaseScenario.decides;
@@ -101,12 +102,11 @@ class CorrectionTest {
 
     @Test
     void must_have_the_type_of_the_fact() {
-      assertEquals(
-          List.of("“Abuse or neglect is known or suspected” must be yes, no or not known"),
-          CaseScenario.messages(
-              story
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(corrects(FACTS, "abuse", new Value.Text("perhaps")))));
+      assertMessages(
+          story
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(corrects(FACTS, "abuse", new Value.Text("perhaps"))),
+          "“Abuse or neglect is known or suspected” must be yes, no or not known");
     }
 
     @Test
@@ -115,19 +115,17 @@ class CorrectionTest {
           new CorrectionEvent.Corrected(FACTS, "abuse", Map.of("abuse", no(), "died", yes()));
 
       List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(two);
-      assertEquals(
-          List.of("You can only correct one answer at a time."), CaseScenario.messages(refused));
+      assertMessages(refused, "You can only correct one answer at a time.");
       assertEquals(Optional.of("Correct “The child died” separately."), refused.get(0).remedy());
     }
 
     @Test
     void must_state_the_correct_value() {
-      assertEquals(
-          List.of("Enter the correct answer."),
-          CaseScenario.messages(
-              story
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(new CorrectionEvent.Corrected(FACTS, "abuse", Map.of()))));
+      assertMessages(
+          story
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(new CorrectionEvent.Corrected(FACTS, "abuse", Map.of())),
+          "Enter the correct answer.");
     }
 
     @Test
@@ -184,9 +182,7 @@ class CorrectionTest {
                     field.equals(CorrectionEvent.Corrected.WITHDRAWN)
                         ? withdraws(note)
                         : corrects(note, field, moment("Fri 27 Feb 2026")));
-        assertEquals(
-            List.of("Only the scrutineer who wrote this note can correct it."),
-            CaseScenario.messages(refused));
+        assertMessages(refused, "Only the scrutineer who wrote this note can correct it.");
       }
     }
 
@@ -247,25 +243,22 @@ class CorrectionTest {
 
     @Test
     void is_never_to_the_future() {
-      assertEquals(
-          List.of("The date must not be in the future. You entered 4 March 2026."),
-          CaseScenario.messages(
-              story
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(
-                      corrects(
-                          REVIEW, CorrectionEvent.Corrected.HAPPENED, moment("Wed 4 Mar 2026")))));
+      assertMessages(
+          story
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(
+                  corrects(REVIEW, CorrectionEvent.Corrected.HAPPENED, moment("Wed 4 Mar 2026"))),
+          "The date must not be in the future. You entered 4 March 2026.");
     }
 
     @Test
     void gives_a_date() {
-      assertEquals(
-          List.of("Enter the date it happened."),
-          CaseScenario.messages(
-              story
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(
-                      corrects(REVIEW, CorrectionEvent.Corrected.HAPPENED, new Value.NotKnown()))));
+      assertMessages(
+          story
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(
+                  corrects(REVIEW, CorrectionEvent.Corrected.HAPPENED, new Value.NotKnown())),
+          "Enter the date it happened.");
     }
   }
 
@@ -305,9 +298,9 @@ class CorrectionTest {
               .by(PeopleFixtures.DIRECTOR)
               .does(withdraws(4));
 
-      assertEquals(
-          List.of("That entry has already been withdrawn."),
-          CaseScenario.messages(withdrawn.by(PeopleFixtures.DIRECTOR).isRefused(withdraws(4))));
+      assertMessages(
+          withdrawn.by(PeopleFixtures.DIRECTOR).isRefused(withdraws(4)),
+          "That entry has already been withdrawn.");
     }
 
     @Test
@@ -316,15 +309,9 @@ class CorrectionTest {
       CaseScenario corrected =
           story.by(PeopleFixtures.MANAGER).does(corrects(FACTS, "abuse", no()));
 
-      assertEquals(
-          List.of(never),
-          CaseScenario.messages(story.by(PeopleFixtures.MANAGER).isRefused(withdraws(CASE))));
-      assertEquals(
-          List.of(never),
-          CaseScenario.messages(story.by(PeopleFixtures.MANAGER).isRefused(withdraws(REVIEW))));
-      assertEquals(
-          List.of(never),
-          CaseScenario.messages(corrected.by(PeopleFixtures.MANAGER).isRefused(withdraws(4))));
+      assertMessages(story.by(PeopleFixtures.MANAGER).isRefused(withdraws(CASE)), never);
+      assertMessages(story.by(PeopleFixtures.MANAGER).isRefused(withdraws(REVIEW)), never);
+      assertMessages(corrected.by(PeopleFixtures.MANAGER).isRefused(withdraws(4)), never);
     }
 
     @Test
@@ -351,42 +338,37 @@ class CorrectionTest {
   class Is_made {
     @Test
     void by_who_recorded_it_or_the_business_unit() {
-      assertEquals(
-          List.of("Only the person who recorded this entry, or the business unit, can correct it."),
-          CaseScenario.messages(
-              story.by(PeopleFixtures.CLERK).isRefused(corrects(FACTS, "abuse", no()))));
+      assertMessages(
+          story.by(PeopleFixtures.CLERK).isRefused(corrects(FACTS, "abuse", no())),
+          "Only the person who recorded this entry, or the business unit, can correct it.");
       assertTrue(
           story.by(PeopleFixtures.OFFICER).does(corrects(FACTS, "abuse", no())).last().effective());
     }
 
     @Test
     void only_to_an_existing_entry_and_value() {
-      assertEquals(
-          List.of("That entry is not in this case’s history."),
-          CaseScenario.messages(
-              story.by(PeopleFixtures.MANAGER).isRefused(corrects(99, "abuse", no()))));
-      assertEquals(
-          List.of("That entry has no answer for “Kind of incident”."),
-          CaseScenario.messages(
-              story
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(corrects(FACTS, "kind", new Value.Choice("fire")))));
+      assertMessages(
+          story.by(PeopleFixtures.MANAGER).isRefused(corrects(99, "abuse", no())),
+          "That entry is not in this case’s history.");
+      assertMessages(
+          story
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(corrects(FACTS, "kind", new Value.Choice("fire"))),
+          "That entry has no answer for “Kind of incident”.");
     }
 
     @Test
     void to_an_answer_only_with_a_value_the_question_accepts() {
       CaseScenario done = story.by(PeopleFixtures.DIRECTOR).does(notified(yes()));
 
-      assertEquals(
-          List.of("“Every agency was asked” has the answer no. Every agency is asked first."),
-          CaseScenario.messages(
-              done.by(PeopleFixtures.DIRECTOR).isRefused(corrects(4, "checked", no()))));
-      assertEquals(
-          List.of("“What happened” has no answer."),
-          CaseScenario.messages(
-              story
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(corrects(REVIEW, "summary", new Value.Text("  ")))));
+      assertMessages(
+          done.by(PeopleFixtures.DIRECTOR).isRefused(corrects(4, "checked", no())),
+          "“Every agency was asked” has the answer no. Every agency is asked first.");
+      assertMessages(
+          story
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(corrects(REVIEW, "summary", new Value.Text("  "))),
+          "“What happened” has no answer.");
     }
 
     @Test
@@ -551,9 +533,9 @@ class CorrectionTest {
           new DecisionEvent.AttendanceCorrected(
               "r1", "what-next", "panel", "m2", "i1", panel(PeopleFixtures.DIRECTOR));
 
-      assertEquals(
-          List.of("Nothing was recorded in this case at that agenda item."),
-          CaseScenario.messages(decided.by(PeopleFixtures.MANAGER).isRefused(elsewhere)));
+      assertMessages(
+          decided.by(PeopleFixtures.MANAGER).isRefused(elsewhere),
+          "Nothing was recorded in this case at that agenda item.");
     }
 
     @Test

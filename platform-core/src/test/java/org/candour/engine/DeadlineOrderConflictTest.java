@@ -39,10 +39,7 @@ class DeadlineOrderConflictTest {
             .by(PathwayFixtures.within("NS-X-04", new Days(7), PathwayFixtures.REFERRAL))
             .step();
     var type = PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(assess, tell));
-    return CaseScenario.referred(
-        CaseScenario.blank(
-            Northshire.version(1, day("Thu 1 Jan 2026"), type), "Mon 2 Mar 2026 9:00"),
-        false);
+    return CaseScenario.referredUnder(Northshire.first(type));
   }
 
   private static WorkingCalendar closed(String day) {

@@ -9,15 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.DecisionOption;
-import org.candour.domain.pathway.EndorsementFixture;
 import org.candour.domain.pathway.EndorsementOutcome;
-import org.candour.domain.pathway.EndorsementOutcomeFixture;
 import org.candour.domain.pathway.NoResponseRule;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.StepGuard.After;
+import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Enforcement;
@@ -90,7 +89,7 @@ public final class DecisionFixtures {
   }
 
   static Step scrutiny(NoResponseRule silence) {
-    return EndorsementFixture.of(
+    return new Step.Endorsement(
         "scrutiny",
         "Scrutineer's answer",
         rule("NS-I-04", "The scrutineer agrees or challenges."),
@@ -104,23 +103,16 @@ public final class DecisionFixtures {
         List.of(),
         "what-next",
         List.of(
-            EndorsementOutcomeFixture.of(
-                "agree",
-                "Agrees",
-                EndorsementOutcome.Effect.PASSES,
-                OutcomeEffect.none(),
-                Set.of()),
-            EndorsementOutcomeFixture.of(
-                "challenge",
-                "Challenges",
-                EndorsementOutcome.Effect.RETURNS,
-                OutcomeEffect.none(),
-                Set.of())),
-        silence);
+            outcome("agree", "Agrees", EndorsementOutcome.Effect.PASSES),
+            outcome("challenge", "Challenges", EndorsementOutcome.Effect.RETURNS)),
+        silence,
+        Optional.empty(),
+        false,
+        StepLabels.NONE);
   }
 
   static Step national() {
-    return EndorsementFixture.of(
+    return new Step.Endorsement(
         "national",
         "National panel's reply",
         rule("NS-I-05", "The national panel replies."),
@@ -129,14 +121,11 @@ public final class DecisionFixtures {
         new Owner.Outside("the national panel"),
         List.of(),
         "what-next",
-        List.of(
-            EndorsementOutcomeFixture.of(
-                "accepted",
-                "Accepted",
-                EndorsementOutcome.Effect.PASSES,
-                OutcomeEffect.none(),
-                Set.of())),
-        NoResponseRule.NOT_SET);
+        List.of(outcome("accepted", "Accepted", EndorsementOutcome.Effect.PASSES)),
+        NoResponseRule.NOT_SET,
+        Optional.empty(),
+        false,
+        StepLabels.NONE);
   }
 
   /** A decision that one post makes, in every case. */
@@ -152,5 +141,10 @@ public final class DecisionFixtures {
         List.of(option("workshop"), option("interviews")),
         Optional.empty(),
         false);
+  }
+
+  static EndorsementOutcome outcome(String id, String label, EndorsementOutcome.Effect effect) {
+    return new EndorsementOutcome(
+        id, label, effect, OutcomeEffect.none(), Set.of(), Optional.empty(), false, false);
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.RuleFixtures.rule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -44,8 +45,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Before the papers of a case are shown")
 class DeclarationBeforePapersTest {
   private static CaseScenario referred(Framework framework) {
-    return granted(
-        CaseScenario.referred(CaseScenario.blank(framework, "Mon 2 Mar 2026 9:00"), false).asked());
+    return granted(CaseScenario.referredUnder(framework).asked());
   }
 
   /**
@@ -99,9 +99,9 @@ class DeclarationBeforePapersTest {
       JournalEvent forThem = new DeclarationsMade(PeopleFixtures.CLERK, Set.of("no-conflict"));
       assertEquals(1, story.by(PeopleFixtures.OFFICER).isRefused(forThem).size());
       JournalEvent unknown = new DeclarationsMade(PeopleFixtures.OFFICER, Set.of("no-conflit"));
-      assertEquals(
-          List.of("The policy has no declaration called “no-conflit”. Did you mean “no-conflict”?"),
-          CaseScenario.messages(story.by(PeopleFixtures.OFFICER).isRefused(unknown)));
+      assertMessages(
+          story.by(PeopleFixtures.OFFICER).isRefused(unknown),
+          "The policy has no declaration called “no-conflit”. Did you mean “no-conflict”?");
     }
   }
 
@@ -196,11 +196,8 @@ class DeclarationBeforePapersTest {
           PaperFixture.of("pack", "Pack", FORM.rule(), "rapid", List.of("returns"), FORM.seenBy());
       CaseScenario story =
           granted(
-              CaseScenario.referred(
-                      CaseScenario.blank(
-                          Northshire.having(CaseAccessRules.notSet(), Map.of("pack", pack)),
-                          "Mon 2 Mar 2026 9:00"),
-                      false)
+              CaseScenario.referredUnder(
+                      Northshire.having(CaseAccessRules.notSet(), Map.of("pack", pack)))
                   .returned());
       assertEquals(
           Map.of("council", "", "police", "return", "icb", ""),
@@ -246,12 +243,7 @@ class DeclarationBeforePapersTest {
                               e.subject(), e.sequence(), e.metadata(), e.event(), verdict)
                           : e)
               .toList();
-      return new CaseFile(
-          caseFile.subject(),
-          journal,
-          caseFile.frameworks(),
-          caseFile.calendar(),
-          caseFile.appointments());
+      return caseFile.withJournal(journal);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.candour.engine;
 
 import static org.candour.engine.CaseScenario.answers;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.disagree;
 import static org.candour.engine.CaseScenario.fact;
@@ -48,8 +49,7 @@ class DisagreementTest {
       List<Reason> refused =
           ready.by(PeopleFixtures.MANAGER).isRefused(decides("review", withOneAgainst()));
 
-      assertEquals(
-          List.of("No agreement: Member for icb disagrees."), CaseScenario.messages(refused));
+      assertMessages(refused, "No agreement: Member for icb disagrees.");
       assertEquals(Northshire.DISPUTE, refused.get(0).rule().orElseThrow());
       assertEquals(
           Optional.of("Record the disagreement so that it can be escalated."),
@@ -70,16 +70,14 @@ class DisagreementTest {
 
     @Test
     void no_longer_decides_after_escalation() {
-      assertEquals(
-          List.of(
-              "There was no agreement on “What happens next”, so it has been escalated to"
-                  + " the Chief Executive."),
-          CaseScenario.messages(
-              ready
-                  .by(PeopleFixtures.DIRECTOR)
-                  .does(disagree())
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(decides("review", fullPanel()))));
+      assertMessages(
+          ready
+              .by(PeopleFixtures.DIRECTOR)
+              .does(disagree())
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(decides("review", fullPanel())),
+          "There was no agreement on “What happens next”, so it has been escalated to"
+              + " the Chief Executive.");
     }
   }
 
@@ -87,24 +85,21 @@ class DisagreementTest {
   class It_is_escalated {
     @Test
     void once() {
-      assertEquals(
-          List.of("A disagreement on “What happens next” has already been recorded."),
-          CaseScenario.messages(
-              ready
-                  .by(PeopleFixtures.DIRECTOR)
-                  .does(disagree())
-                  .by(PeopleFixtures.NURSE)
-                  .isRefused(disagree())));
+      assertMessages(
+          ready
+              .by(PeopleFixtures.DIRECTOR)
+              .does(disagree())
+              .by(PeopleFixtures.NURSE)
+              .isRefused(disagree()),
+          "A disagreement on “What happens next” has already been recorded.");
     }
 
     @Test
     void only_when_there_is_something_to_decide() {
-      assertEquals(
-          List.of(
-              "“What happens next” is not awaiting a decision, so you cannot record a"
-                  + " disagreement."),
-          CaseScenario.messages(
-              CaseScenario.referred().by(PeopleFixtures.DIRECTOR).isRefused(disagree())));
+      assertMessages(
+          CaseScenario.referred().by(PeopleFixtures.DIRECTOR).isRefused(disagree()),
+          "“What happens next” is not awaiting a decision, so you cannot record a"
+              + " disagreement.");
       assertEquals(
           1,
           CaseScenario.referred()
@@ -116,9 +111,9 @@ class DisagreementTest {
 
     @Test
     void recorded_by_those_who_decide_or_the_business_unit() {
-      assertEquals(
-          List.of("A disagreement can only be recorded by the Review Panel or the business unit."),
-          CaseScenario.messages(ready.by(PeopleFixtures.OFFICER).isRefused(disagree())));
+      assertMessages(
+          ready.by(PeopleFixtures.OFFICER).isRefused(disagree()),
+          "A disagreement can only be recorded by the Review Panel or the business unit.");
     }
 
     @Test
@@ -143,9 +138,9 @@ class DisagreementTest {
       JournalEvent onMethod =
           new DecisionEvent.DisagreementRaised("r1", "method", Map.of(), Optional.empty());
 
-      assertEquals(
-          List.of("The escalation route for “Method of the review” is not set in the policy."),
-          CaseScenario.messages(ready.by(PeopleFixtures.DIRECTOR).isRefused(onMethod)));
+      assertMessages(
+          ready.by(PeopleFixtures.DIRECTOR).isRefused(onMethod),
+          "The escalation route for “Method of the review” is not set in the policy.");
     }
   }
 
@@ -165,11 +160,9 @@ class DisagreementTest {
 
     @Test
     void by_no_other_level() {
-      assertEquals(
-          List.of(
-              "Only the Chief Executive can do this: “Settle the disagreement: What"
-                  + " happens next”."),
-          CaseScenario.messages(up.by(PeopleFixtures.COMMISSIONER).isRefused(settles("review"))));
+      assertMessages(
+          up.by(PeopleFixtures.COMMISSIONER).isRefused(settles("review")),
+          "Only the Chief Executive can do this: “Settle the disagreement: What happens next”.");
       assertEquals(1, up.by(PeopleFixtures.DIRECTOR).isRefused(settles("review")).size());
     }
 
@@ -177,11 +170,10 @@ class DisagreementTest {
     void not_while_the_applicable_level_is_unknown() {
       CaseScenario unknown = up.by(PeopleFixtures.MANAGER).does(fact("died", new Value.NotKnown()));
 
-      assertEquals(
-          List.of(
-              "Who settles “What happens next” in this case depends on information that"
-                  + " has not been recorded."),
-          CaseScenario.messages(unknown.by(PeopleFixtures.CHIEF).isRefused(settles("review"))));
+      assertMessages(
+          unknown.by(PeopleFixtures.CHIEF).isRefused(settles("review")),
+          "Who settles “What happens next” in this case depends on information that"
+              + " has not been recorded.");
       assertEquals(
           Optional.of("Confirm the following in the case details: the child died."),
           unknown.by(PeopleFixtures.CHIEF).isRefused(settles("review")).get(0).remedy());
@@ -192,11 +184,10 @@ class DisagreementTest {
     void never_before_the_panel_disagreed() {
       List<Reason> refused = ready.by(PeopleFixtures.CHIEF).isRefused(settles("review"));
 
-      assertEquals(
-          List.of(
-              "No disagreement on “What happens next” has been recorded, so there is nothing to"
-                  + " settle."),
-          CaseScenario.messages(refused));
+      assertMessages(
+          refused,
+          "No disagreement on “What happens next” has been recorded, so there is nothing to"
+              + " settle.");
       assertEquals(
           Optional.of(
               "The decision goes to the Review Panel first. Record their disagreement"

@@ -2,126 +2,121 @@ package org.candour.engine;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.pathway.ObligationFixture;
+import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.rule.Rule;
 
 /** A test builder for duty steps. */
-public record DutyBuilder(Step.Obligation step) {
-  public DutyBuilder by(TimeLimit... limits) {
-    return new DutyBuilder(
-        ObligationFixture.of(
-            step.id(),
-            step.name(),
-            step.rule(),
-            step.guard(),
-            List.of(limits),
-            step.owner(),
-            step.questions(),
-            step.answers(),
-            step.recipients()));
+public final class DutyBuilder {
+  private final String id;
+  private final String name;
+  private final Rule rule;
+  private final Owner owner;
+  private final StepGuard guard;
+  private List<TimeLimit> limits = List.of();
+  private List<PathwayQuestion> questions = List.of();
+  private List<Option> answers = List.of();
+  private List<Owner> recipients = List.of();
+  private Optional<String> requests = Optional.empty();
+  private Optional<MeetingTask> meetingTask = Optional.empty();
+  private boolean agreedFirst;
+  private boolean byReferral;
+
+  public DutyBuilder(String id, String name, Rule rule, Owner owner, StepGuard guard) {
+    this.id = id;
+    this.name = name;
+    this.rule = rule;
+    this.owner = owner;
+    this.guard = guard;
   }
 
-  DutyBuilder asking(PathwayQuestion... questions) {
-    return new DutyBuilder(
-        ObligationFixture.of(
-            step.id(),
-            step.name(),
-            step.rule(),
-            step.guard(),
-            step.limits(),
-            step.owner(),
-            List.of(questions),
-            step.answers(),
-            step.recipients()));
+  /** Starts from a copy of a duty, without any other work that completes it. */
+  private static DutyBuilder from(Step plain) {
+    Step.Obligation duty = (Step.Obligation) plain;
+    DutyBuilder copy =
+        new DutyBuilder(duty.id(), duty.name(), duty.rule(), duty.owner(), duty.guard());
+    copy.limits = duty.limits();
+    copy.questions = duty.questions();
+    copy.answers = duty.answers();
+    copy.recipients = duty.recipients();
+    return copy;
   }
 
   /** Copies the step so that it notifies these recipients. */
   static Step notifying(Step plain, Owner... whom) {
-    Step.Obligation step = (Step.Obligation) plain;
-    return ObligationFixture.of(
-        step.id(),
-        step.name(),
-        step.rule(),
-        step.guard(),
-        step.limits(),
-        step.owner(),
-        step.questions(),
-        step.answers(),
-        List.of(whom));
+    DutyBuilder copy = from(plain);
+    copy.recipients = List.of(whom);
+    return copy.step();
   }
 
   /** Copies the step so that it needs prior approval from a manager of the agency. */
   static Step withManagerApproval(Step plain) {
-    Step.Obligation step = (Step.Obligation) plain;
+    DutyBuilder copy = from(plain);
+    copy.agreedFirst = true;
+    return copy.step();
+  }
+
+  public DutyBuilder by(TimeLimit... all) {
+    limits = List.of(all);
+    return this;
+  }
+
+  DutyBuilder asking(PathwayQuestion... all) {
+    questions = List.of(all);
+    return this;
+  }
+
+  DutyBuilder answering(String... ids) {
+    answers = Stream.of(ids).map(answer -> new Option(answer, answer.replace('-', ' '))).toList();
+    return this;
+  }
+
+  /** Makes requesting the returns of the given step complete this one. */
+  DutyBuilder requesting(String returns) {
+    requests = Optional.of(returns);
+    return this;
+  }
+
+  DutyBuilder doneBy(MeetingTask task) {
+    meetingTask = Optional.of(task);
+    return this;
+  }
+
+  DutyBuilder doneByReferral() {
+    byReferral = true;
+    return this;
+  }
+
+  public Step.Obligation step() {
     return new Step.Obligation(
-        step.id(),
-        step.name(),
-        step.rule(),
-        step.guard(),
-        step.limits(),
-        step.owner(),
-        step.questions(),
-        new Step.Obligation.Responses(step.answers(), step.involving(), true),
-        step.recipients(),
+        id,
+        name,
+        rule,
+        guard,
+        limits,
+        owner,
+        questions,
+        new Step.Obligation.Responses(answers, Set.of(), agreedFirst),
+        recipients,
         new Step.Obligation.Completion(
-            step.byReferral(),
+            byReferral,
             Optional.empty(),
             Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
+            meetingTask,
+            requests,
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty()),
         StepLabels.NONE);
-  }
-
-  DutyBuilder answering(String... answers) {
-    List<Option> options =
-        List.of(answers).stream().map(a -> new Option(a, a.replace('-', ' '))).toList();
-    return new DutyBuilder(
-        ObligationFixture.of(
-            step.id(),
-            step.name(),
-            step.rule(),
-            step.guard(),
-            step.limits(),
-            step.owner(),
-            step.questions(),
-            options,
-            step.recipients()));
-  }
-
-  /** Makes requesting the returns of the given step complete this one. Call it last. */
-  DutyBuilder requesting(String returns) {
-    return new DutyBuilder(
-        new Step.Obligation(
-            step.id(),
-            step.name(),
-            step.rule(),
-            step.guard(),
-            step.limits(),
-            step.owner(),
-            step.questions(),
-            new Step.Obligation.Responses(step.answers(), step.involving(), false),
-            step.recipients(),
-            new Step.Obligation.Completion(
-                step.byReferral(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(returns),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty()),
-            StepLabels.NONE));
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.engine;
 
 import static org.candour.engine.CaseScenario.answers;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.fullPanel;
 import static org.candour.engine.TestDates.on;
@@ -20,12 +21,11 @@ class EndorsementTest {
 
   @Test
   void has_nothing_to_answer_before_the_decision() {
-    assertEquals(
-        List.of("You cannot respond yet to “What happens next”: it has not been recorded."),
-        CaseScenario.messages(
-            CaseScenario.referred()
-                .by(PeopleFixtures.SCRUTINEER)
-                .isRefused(answers("scrutiny", "agree"))));
+    assertMessages(
+        CaseScenario.referred()
+            .by(PeopleFixtures.SCRUTINEER)
+            .isRefused(answers("scrutiny", "agree")),
+        "You cannot respond yet to “What happens next”: it has not been recorded.");
   }
 
   @Nested
@@ -38,9 +38,7 @@ class EndorsementTest {
       List<Reason> refused =
           agreed.by(PeopleFixtures.SCRUTINEER).isRefused(answers("scrutiny", "challenge"));
 
-      assertEquals(
-          List.of("“Scrutineer's answer” already has a response: Agrees."),
-          CaseScenario.messages(refused));
+      assertMessages(refused, "“Scrutineer's answer” already has a response: Agrees.");
     }
   }
 
@@ -55,10 +53,9 @@ class EndorsementTest {
     @Test
     void is_corrected_only_by_who_made_it() {
       long sequence = challenged.caseFile().journal().size();
-      assertEquals(
-          List.of("Only the person who made this statement can correct it."),
-          CaseScenario.messages(
-              challenged.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(sequence))));
+      assertMessages(
+          challenged.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(sequence)),
+          "Only the person who made this statement can correct it.");
       CaseScenario withdrawn =
           challenged.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.withdraws(sequence));
       assertEquals(StepStatus.State.OPEN, withdrawn.step("scrutiny").state());
@@ -67,6 +64,7 @@ class EndorsementTest {
     @Test
     void returns_the_decision_and_pauses_the_review() {
       assertEquals(StepStatus.State.RETURNED, challenged.step("what-next").state());
+      assertEquals(Optional.of("Challenges"), challenged.step("scrutiny").outcomeLabel());
       assertEquals(
           List.of("“What happens next” comes first, and it was sent back for reconsideration."),
           challenged.step("commission").waitsFor().stream()
@@ -87,10 +85,9 @@ class EndorsementTest {
 
     @Test
     void is_answered_before_a_new_decision_which_is_put_to_the_scrutineer_again() {
-      assertEquals(
-          List.of("A challenge from the scrutineer needs a response."),
-          CaseScenario.messages(
-              challenged.by(PeopleFixtures.MANAGER).isRefused(decides("nothing", fullPanel()))));
+      assertMessages(
+          challenged.by(PeopleFixtures.MANAGER).isRefused(decides("nothing", fullPanel())),
+          "A challenge from the scrutineer needs a response.");
       CaseScenario answered =
           challenged
               .challengeAnswered()
@@ -150,10 +147,9 @@ class EndorsementTest {
 
     @Test
     void is_not_asked_before_the_scrutineer_agreed() {
-      assertEquals(
-          List.of("“Scrutineer's answer” comes first, and it has not been recorded."),
-          CaseScenario.messages(
-              decided.by(PeopleFixtures.MANAGER).isRefused(answers("national", "accepted"))));
+      assertMessages(
+          decided.by(PeopleFixtures.MANAGER).isRefused(answers("national", "accepted")),
+          "“Scrutineer's answer” comes first, and it has not been recorded.");
     }
   }
 }

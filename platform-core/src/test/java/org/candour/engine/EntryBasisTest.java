@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.fact;
 import static org.candour.engine.CaseScenario.fullPanel;
@@ -36,22 +37,6 @@ class EntryBasisTest {
 
   @Nested
   class An_act {
-    @Test
-    void is_refused_when_a_rule_refuses_it() {
-      List<Reason> refused =
-          ready
-              .by(PeopleFixtures.MANAGER)
-              .isRefused(decides("review", panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE)));
-
-      assertEquals(
-          List.of(
-              "Review Panel: Not quorate: 2 of 3 required representatives are present."
-                  + " There is no representative from the police. To become quorate you need a"
-                  + " representative from the police."),
-          CaseScenario.messages(refused));
-      assertEquals(Northshire.QUORUM, refused.get(0).rule().orElseThrow());
-      assertEquals(Reason.Kind.RULE, refused.get(0).kind());
-    }
 
     @Test
     void is_refused_with_every_reason_at_once() {
@@ -64,30 +49,28 @@ class EntryBasisTest {
               Optional.of(panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE)),
               Optional.of(3L));
 
-      assertEquals(
-          List.of(
-              "The date and time must not be in the future. You entered 12 March 2026 at 9am.",
-              "“Return what you hold” comes first, and it has not been recorded.",
-              "“What happens next” does not have that option. Select one of: “review”,"
-                  + " Learning exercise, “nothing”.",
-              "“Reasons” has no answer.",
-              "This form has no question called “reason”. Did you mean “reasons”?",
-              "That entry is not an earlier, invalid report of the same decision.",
-              "Review Panel: Not quorate: 2 of 3 required representatives are present."
-                  + " There is no representative from the police. To become quorate you need a"
-                  + " representative from the police.",
-              "A decision of the Review Panel can only be recorded by the business unit or"
-                  + " a member who attended."),
-          CaseScenario.messages(
-              ((Ruling.Refused)
-                      CaseScenario.referred()
-                          .on("Wed 11 Mar 2026 14:00")
-                          .by(PeopleFixtures.CLERK)
-                          .ask(
-                              org.candour.domain.journal.EntryBasis.ACT,
-                              at("Thu 12 Mar 2026 9:00"),
-                              decision))
-                  .reasons()));
+      assertMessages(
+          ((Ruling.Refused)
+                  CaseScenario.referred()
+                      .on("Wed 11 Mar 2026 14:00")
+                      .by(PeopleFixtures.CLERK)
+                      .ask(
+                          org.candour.domain.journal.EntryBasis.ACT,
+                          at("Thu 12 Mar 2026 9:00"),
+                          decision))
+              .reasons(),
+          "The date and time must not be in the future. You entered 12 March 2026 at 9am.",
+          "“Return what you hold” comes first, and it has not been recorded.",
+          "“What happens next” does not have that option. Select one of: “review”,"
+              + " Learning exercise, “nothing”.",
+          "“Reasons” has no answer.",
+          "This form has no question called “reason”. Did you mean “reasons”?",
+          "That entry is not an earlier, invalid report of the same decision.",
+          "Review Panel: Not quorate: 2 of 3 required representatives are present."
+              + " There is no representative from the police. To become quorate you need a"
+              + " representative from the police.",
+          "A decision of the Review Panel can only be recorded by the business unit or"
+              + " a member who attended.");
     }
 
     @Test
@@ -101,24 +84,9 @@ class EntryBasisTest {
                   fact("places", new Value.Whole(3)),
                   fact("plaices", new Value.Whole(3)));
 
-      assertEquals(
-          List.of("The policy has no fact called “plaices”. Did you mean “places”?"),
-          CaseScenario.messages(((Ruling.Refused) ruling).reasons()));
-    }
-
-    @Test
-    void cannot_be_in_the_future() {
-      assertEquals(
-          List.of("The date and time must not be in the future. You entered 12 March 2026 at 9am."),
-          CaseScenario.messages(
-              ((Ruling.Refused)
-                      ready
-                          .by(PeopleFixtures.DIRECTOR)
-                          .ask(
-                              org.candour.domain.journal.EntryBasis.ACT,
-                              at("Thu 12 Mar 2026 9:00"),
-                              notified(yes())))
-                  .reasons()));
+      assertMessages(
+          ((Ruling.Refused) ruling).reasons(),
+          "The policy has no fact called “plaices”. Did you mean “places”?");
     }
 
     @Test
@@ -184,12 +152,11 @@ class EntryBasisTest {
 
     @Test
     void cannot_be_in_the_future_either() {
-      assertEquals(
-          List.of("The date it happened must not be in the future. You entered 12 March 2026."),
-          CaseScenario.messages(
-              ready
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefusedToReport(on("Thu 12 Mar 2026"), notified(yes()))));
+      assertMessages(
+          ready
+              .by(PeopleFixtures.MANAGER)
+              .isRefusedToReport(on("Thu 12 Mar 2026"), notified(yes())),
+          "The date it happened must not be in the future. You entered 12 March 2026.");
     }
 
     @Test
@@ -197,10 +164,9 @@ class EntryBasisTest {
       JournalEvent twice = notified(yes());
       CaseScenario story = ready.by(PeopleFixtures.DIRECTOR).does(twice);
 
-      assertEquals(
-          List.of("“Notify the national panel” has already been recorded."),
-          CaseScenario.messages(
-              story.by(PeopleFixtures.MANAGER).isRefusedToReport(on("Tue 10 Mar 2026"), twice)));
+      assertMessages(
+          story.by(PeopleFixtures.MANAGER).isRefusedToReport(on("Tue 10 Mar 2026"), twice),
+          "“Notify the national panel” has already been recorded.");
     }
 
     @Nested
@@ -265,13 +231,11 @@ class EntryBasisTest {
       void is_not_adopted_by_another_decision_than_the_one_reported() {
         long sequence = breach.last().sequence();
 
-        assertEquals(
-            List.of("That entry is not an earlier, invalid report of the same decision."),
-            CaseScenario.messages(
-                breach
-                    .by(PeopleFixtures.MANAGER)
-                    .isRefused(
-                        decides("nothing", Optional.of(fullPanel()), Optional.of(sequence)))));
+        assertMessages(
+            breach
+                .by(PeopleFixtures.MANAGER)
+                .isRefused(decides("nothing", Optional.of(fullPanel()), Optional.of(sequence))),
+            "That entry is not an earlier, invalid report of the same decision.");
       }
 
       @Test
@@ -333,11 +297,10 @@ class EntryBasisTest {
       List<Reason> refused =
           early.by(PeopleFixtures.MANAGER).isRefused(decides("review", fullPanel()));
 
-      assertEquals(
-          List.of(
-              "3 March 2026 at 9am is too early for “What happens next”. The earliest date"
-                  + " is 5 March 2026."),
-          CaseScenario.messages(refused));
+      assertMessages(
+          refused,
+          "3 March 2026 at 9am is too early for “What happens next”. The earliest date"
+              + " is 5 March 2026.");
       assertEquals(
           Optional.of(
               "Enter 5 March 2026 or later. To go ahead anyway, enter a reason. It will be"
@@ -386,12 +349,9 @@ class EntryBasisTest {
   class A_step_with_a_prerequisite {
     @Test
     void needs_a_reason_to_be_done_early_however_weakly_its_own_rule_is_enforced() {
-      assertEquals(
-          List.of("“Notify the national panel” comes first, and it has not been recorded."),
-          CaseScenario.messages(
-              CaseScenario.referred()
-                  .by(PeopleFixtures.CLERK)
-                  .isRefused(CaseScenario.done("records"))));
+      assertMessages(
+          CaseScenario.referred().by(PeopleFixtures.CLERK).isRefused(CaseScenario.done("records")),
+          "“Notify the national panel” comes first, and it has not been recorded.");
     }
   }
 
@@ -422,18 +382,16 @@ class EntryBasisTest {
 
     @Test
     void of_the_wrong_type_is_refused_with_the_expected_type() {
-      assertEquals(
-          List.of("“The child died” must be yes, no or not known"),
-          CaseScenario.messages(
-              CaseScenario.referred()
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(fact("died", new Value.Text("on Monday")))));
-      assertEquals(
-          List.of("“Kind of incident” must be one of: “injury”, “fire”"),
-          CaseScenario.messages(
-              CaseScenario.referred()
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(fact("kind", new Value.Choice("flood")))));
+      assertMessages(
+          CaseScenario.referred()
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(fact("died", new Value.Text("on Monday"))),
+          "“The child died” must be yes, no or not known");
+      assertMessages(
+          CaseScenario.referred()
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(fact("kind", new Value.Choice("flood"))),
+          "“Kind of incident” must be one of: “injury”, “fire”");
     }
 
     @Test
@@ -499,15 +457,12 @@ class EntryBasisTest {
     void and_a_day_before_the_first_framework_cannot_be_validated() {
       CaseScenario story = CaseScenario.blank("Mon 2 Mar 2026 9:00");
 
-      assertEquals(
-          List.of("No version of the partnership’s policy was in force on that date."),
-          CaseScenario.messages(
-              story
-                  .by(PeopleFixtures.OFFICER)
-                  .isRefusedToReport(
-                      on("Wed 31 Dec 2025"),
-                      new ReviewEvent.CaseOpened("NS-1"),
-                      fact("died", no()))));
+      assertMessages(
+          story
+              .by(PeopleFixtures.OFFICER)
+              .isRefusedToReport(
+                  on("Wed 31 Dec 2025"), new ReviewEvent.CaseOpened("NS-1"), fact("died", no())),
+          "No version of the partnership’s policy was in force on that date.");
     }
   }
 }

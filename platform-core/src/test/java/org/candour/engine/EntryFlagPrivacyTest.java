@@ -71,15 +71,7 @@ class EntryFlagPrivacyTest {
                 RuleFixtures.mustBe(
                     field, RuleFixtures.rule("X-2", "The Director signs."), "the Director"))
             .step();
-    CaseScenario story =
-        CaseScenario.referred(
-            CaseScenario.blank(
-                Northshire.version(
-                    1,
-                    TestDates.day("Thu 1 Jan 2026"),
-                    PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(duty))),
-                "Mon 2 Mar 2026 9:00"),
-            false);
+    CaseScenario story = CaseScenario.referredWith(duty);
     JournalEvent signed =
         new ProgressEvent.StepDone(
             "r1",

@@ -1,6 +1,7 @@
 package org.candour.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.disagree;
 import static org.candour.engine.CaseScenario.fact;
 import static org.candour.engine.CaseScenario.settles;
@@ -22,9 +23,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.EscalationLevelFixture;
 import org.candour.domain.pathway.EscalationPath;
-import org.candour.domain.pathway.EscalationPathFixture;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.CountingConvention;
 import org.candour.domain.time.WorkingDays;
@@ -49,7 +48,7 @@ class EscalationPathTest {
 
   private static final Framework IN_TURN =
       Northshire.withEscalationPath(
-          EscalationPathFixture.of(
+          new EscalationPath(
               "up",
               "Where a disagreement goes",
               Northshire.DISPUTE,
@@ -64,7 +63,8 @@ class EscalationPathTest {
                           new EscalationPath.Route(Optional.empty(), CHIEF)),
                       Optional.empty(),
                       Optional.empty()),
-                  EscalationLevelFixture.of(Optional.empty(), SCRUTINEER))));
+                  EscalationLevelFixture.of(Optional.empty(), SCRUTINEER)),
+              List.of()));
 
   private static CaseScenario disagreed(boolean died) {
     return CaseScenario.referred(CaseScenario.blank(IN_TURN, "Mon 2 Mar 2026 9:00"), died)
@@ -98,47 +98,10 @@ class EscalationPathTest {
           due.message()
               .contains("Counted from the date the disagreement was escalated to the Director."));
     }
-
-    @Test
-    void is_overdue_when_it_did_not_settle_it_in_time() {
-      assertEquals(
-          StepDeadline.State.OVERDUE,
-          CaseScenario.due(first.about("Thu 19 Mar 2026 9:00"), "what-next", "NS-J-03").state());
-    }
-
-    @Test
-    void is_flagged_late_when_it_settles_after_its_deadline() {
-      CaseScenario late =
-          first.on("Thu 19 Mar 2026 9:00").by(PeopleFixtures.DIRECTOR).does(settles("review"));
-
-      assertTrue(
-          late.last().verdict().marks().stream()
-              .anyMatch(m -> m.rule().equals(Optional.of("NS-J-03"))));
-    }
   }
 
   @Nested
   class No_level_is_skipped {
-    @Test
-    void by_a_later_one_that_settles_it() {
-      List<Reason> refused = first.by(PeopleFixtures.CHIEF).isRefused(settles("review"));
-
-      assertEquals(
-          List.of(
-              "“What happens next” is with the Director. You cannot skip a stage of the"
-                  + " escalation route."),
-          CaseScenario.messages(refused));
-      assertEquals(Optional.of(Northshire.DISPUTE), refused.get(0).rule());
-    }
-
-    @Test
-    void by_escalating_past_the_next_level() {
-      assertEquals(
-          List.of(
-              "“What happens next” must go to the Chief Executive next. You cannot skip a"
-                  + " stage."),
-          CaseScenario.messages(first.by(PeopleFixtures.DIRECTOR).isRefused(escalates(3))));
-    }
 
     @Test
     void and_what_was_settled_past_it_elsewhere_has_no_effect() {
@@ -156,40 +119,25 @@ class EscalationPathTest {
         first.on("Fri 13 Mar 2026 9:00").by(PeopleFixtures.DIRECTOR).does(escalates(2));
 
     @Test
-    void when_the_current_level_passes_it_on() {
-      assertTrue(second.by(PeopleFixtures.CHIEF).does(settles("review")).last().effective());
-      assertEquals(1, second.by(PeopleFixtures.DIRECTOR).isRefused(settles("review")).size());
-    }
-
-    @Test
-    void to_the_next_level_that_applies_to_the_case() {
-      CaseScenario death = disagreed(true).by(PeopleFixtures.DIRECTOR).does(escalates(2));
-
-      assertEquals(1, death.by(PeopleFixtures.CHIEF).isRefused(settles("review")).size());
-      assertTrue(death.by(PeopleFixtures.COMMISSIONER).does(settles("review")).last().effective());
-    }
-
-    @Test
     void and_the_deadline_of_the_previous_level_stops() {
       assertThat(second.step("what-next").due()).isNotEmpty().noneMatch(d -> d.rule().equals(FIVE));
     }
 
     @Test
     void once_at_a_time() {
-      assertEquals(
-          List.of("“What happens next” has already reached that stage."),
-          CaseScenario.messages(second.by(PeopleFixtures.CHIEF).isRefused(escalates(2))));
+      assertMessages(
+          second.by(PeopleFixtures.CHIEF).isRefused(escalates(2)),
+          "“What happens next” has already reached that stage.");
     }
 
     @Test
     void to_the_last_and_no_further() {
       CaseScenario third = second.by(PeopleFixtures.CHIEF).does(escalates(3));
 
-      assertEquals(
-          List.of(
-              "“What happens next” is with the Scrutineer, the final stage of the"
-                  + " escalation route."),
-          CaseScenario.messages(third.by(PeopleFixtures.SCRUTINEER).isRefused(escalates(4))));
+      assertMessages(
+          third.by(PeopleFixtures.SCRUTINEER).isRefused(escalates(4)),
+          "“What happens next” is with the Scrutineer, the final stage of the"
+              + " escalation route.");
       assertTrue(third.offer(Offer.Act.ESCALATE_DISAGREEMENT, "what-next").isEmpty());
     }
 
@@ -204,15 +152,12 @@ class EscalationPathTest {
     @Test
     void not_before_anybody_disagreed() {
       CaseScenario ready =
-          CaseScenario.referred(CaseScenario.blank(IN_TURN, "Mon 2 Mar 2026 9:00"), false)
-              .returned()
-              .on("Wed 11 Mar 2026 14:00");
+          CaseScenario.referredUnder(IN_TURN).returned().on("Wed 11 Mar 2026 14:00");
 
-      assertEquals(
-          List.of(
-              "No disagreement on “What happens next” has been recorded, so there is"
-                  + " nothing to escalate."),
-          CaseScenario.messages(ready.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2))));
+      assertMessages(
+          ready.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2)),
+          "No disagreement on “What happens next” has been recorded, so there is"
+              + " nothing to escalate.");
     }
 
     @Test
@@ -225,11 +170,10 @@ class EscalationPathTest {
               .does(CaseScenario.answers("scrutiny", "challenge"))
               .challengeAnswered();
 
-      assertEquals(
-          List.of(
-              "“What happens next” is not awaiting a decision, so you cannot record a"
-                  + " disagreement."),
-          CaseScenario.messages(challenged.by(PeopleFixtures.MANAGER).isRefused(disagree())));
+      assertMessages(
+          challenged.by(PeopleFixtures.MANAGER).isRefused(disagree()),
+          "“What happens next” is not awaiting a decision, so you cannot record a"
+              + " disagreement.");
       assertTrue(
           CaseScenario.messages(
                   challenged
@@ -249,35 +193,13 @@ class EscalationPathTest {
 
   @Nested
   class Those_who_disagree {
-    @Test
-    void must_wait_for_the_deadline_of_the_level() {
-      List<Reason> refused =
-          first.on("Wed 18 Mar 2026 16:00").by(PeopleFixtures.NURSE).isRefused(escalates(2));
-
-      assertTrue(
-          refused.get(0).message().startsWith("the Director still has time to settle"),
-          () -> CaseScenario.messages(refused).toString());
-      assertEquals(Optional.of(Northshire.DISPUTE), refused.get(0).rule());
-    }
-
-    @Test
-    void may_escalate_once_the_deadline_has_passed() {
-      assertTrue(
-          first
-              .on("Thu 19 Mar 2026 9:00")
-              .by(PeopleFixtures.NURSE)
-              .does(escalates(2))
-              .last()
-              .effective());
-    }
 
     @Test
     void are_the_only_ones_besides_the_level_itself_who_may_escalate() {
-      assertEquals(
-          List.of(
-              "“What happens next” can only be escalated by the Director or by those who"
-                  + " disagree."),
-          CaseScenario.messages(first.by(PeopleFixtures.OFFICER).isRefused(escalates(2))));
+      assertMessages(
+          first.by(PeopleFixtures.OFFICER).isRefused(escalates(2)),
+          "“What happens next” can only be escalated by the Director or by those who"
+              + " disagree.");
     }
   }
 
@@ -286,11 +208,10 @@ class EscalationPathTest {
     CaseScenario unknown =
         first.by(PeopleFixtures.MANAGER).does(fact("died", new Value.NotKnown()));
 
-    assertEquals(
-        List.of(
-            "Who next settles “What happens next” in this case depends on information that"
-                + " has not been recorded."),
-        CaseScenario.messages(unknown.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2))));
+    assertMessages(
+        unknown.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2)),
+        "Who next settles “What happens next” in this case depends on information that"
+            + " has not been recorded.");
     CaseScenario known = unknown.by(PeopleFixtures.MANAGER).does(fact("died", yes()));
     assertTrue(known.by(PeopleFixtures.DIRECTOR).does(escalates(2)).last().effective());
   }

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.chairedBy;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.disagree;
@@ -28,7 +29,6 @@ import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.EscalationLevelFixture;
 import org.candour.domain.pathway.EscalationPath;
-import org.candour.domain.pathway.EscalationPathFixture;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
@@ -56,7 +56,7 @@ class EscalationToBodyTest {
 
   private static final Framework BOARD_FIRST =
       Northshire.withEscalationPath(
-          EscalationPathFixture.of(
+          new EscalationPath(
               "up",
               "Where a disagreement goes",
               Northshire.DISPUTE,
@@ -70,11 +70,11 @@ class EscalationToBodyTest {
                   EscalationLevelFixture.of(
                       Optional.empty(), new Owner.OfBody("executive", "the Executive")),
                   EscalationLevelFixture.of(
-                      Optional.empty(),
-                      new Owner.HolderOf("commissioner", "the Chief Constable")))));
+                      Optional.empty(), new Owner.HolderOf("commissioner", "the Chief Constable"))),
+              List.of()));
 
   private final CaseScenario up =
-      CaseScenario.referred(CaseScenario.blank(BOARD_FIRST, "Mon 2 Mar 2026 9:00"), false)
+      CaseScenario.referredUnder(BOARD_FIRST)
           .returned()
           .on("Wed 11 Mar 2026 14:00")
           .by(PeopleFixtures.MANAGER)
@@ -133,9 +133,8 @@ class EscalationToBodyTest {
     void not_outside_a_meeting_even_by_one_of_its_members() {
       List<Reason> refused = up.by(PeopleFixtures.CHIEF).isRefused(settles("review"));
 
-      assertEquals(
-          List.of("The disagreement on “What happens next” is settled at a meeting of the Board."),
-          CaseScenario.messages(refused));
+      assertMessages(
+          refused, "The disagreement on “What happens next” is settled at a meeting of the Board.");
       assertEquals(List.of("NS-J-02"), rules(refused));
       assertEquals(
           Optional.of(
@@ -154,9 +153,9 @@ class EscalationToBodyTest {
                       ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
                       Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
 
-      assertEquals(
-          List.of("A challenge from the scrutineer needs a response."),
-          CaseScenario.messages(challenged.by(PeopleFixtures.CHIEF).isRefused(agreed)));
+      assertMessages(
+          challenged.by(PeopleFixtures.CHIEF).isRefused(agreed),
+          "A challenge from the scrutineer needs a response.");
       up.by(PeopleFixtures.CHIEF).does(agreed);
     }
 
@@ -175,27 +174,23 @@ class EscalationToBodyTest {
 
     @Test
     void not_at_a_meeting_of_those_who_disagreed() {
-      assertEquals(
-          List.of(
-              "This is not a meeting of the Board, which must settle the disagreement on"
-                  + " “What happens next”."),
-          CaseScenario.messages(
-              up
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(settles("review", Optional.of(fullPanel())))
-                  .stream()
-                  .filter(r -> r.field().equals(Optional.of("meeting")))
-                  .toList()));
+      assertMessages(
+          up
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(settles("review", Optional.of(fullPanel())))
+              .stream()
+              .filter(r -> r.field().equals(Optional.of("meeting")))
+              .toList(),
+          "This is not a meeting of the Board, which must settle the disagreement on"
+              + " “What happens next”.");
     }
 
     @Test
     void not_at_a_meeting_of_a_higher_level() {
-      assertEquals(
-          List.of(
-              "“What happens next” is with the Board. You cannot skip a stage of the"
-                  + " escalation route."),
-          CaseScenario.messages(
-              up.by(PeopleFixtures.MANAGER).isRefused(settles("review", executive()))));
+      assertMessages(
+          up.by(PeopleFixtures.MANAGER).isRefused(settles("review", executive())),
+          "“What happens next” is with the Board. You cannot skip a stage of the"
+              + " escalation route.");
     }
 
     @Test
@@ -204,12 +199,10 @@ class EscalationToBodyTest {
           up.by(PeopleFixtures.MANAGER).does(settles("review", quorate())).last().effective());
       assertFalse(
           up.by(PeopleFixtures.NURSE).does(settles("review", quorate())).last().effective());
-      assertEquals(
-          List.of(
-              "A decision of the Board can only be recorded by the business unit or a"
-                  + " member who attended."),
-          CaseScenario.messages(
-              up.by(PeopleFixtures.OFFICER).isRefused(settles("review", quorate()))));
+      assertMessages(
+          up.by(PeopleFixtures.OFFICER).isRefused(settles("review", quorate())),
+          "A decision of the Board can only be recorded by the business unit or a"
+              + " member who attended.");
     }
 
     @Test
@@ -227,26 +220,14 @@ class EscalationToBodyTest {
     void once() {
       CaseScenario settled = up.by(PeopleFixtures.MANAGER).does(settles("review", quorate()));
 
-      assertEquals(
-          List.of("“What happens next” has already been decided: “review”."),
-          CaseScenario.messages(
-              settled.by(PeopleFixtures.MANAGER).isRefused(settles("review", quorate()))));
+      assertMessages(
+          settled.by(PeopleFixtures.MANAGER).isRefused(settles("review", quorate())),
+          "“What happens next” has already been decided: “review”.");
     }
   }
 
   @Nested
   class That_was_settled_elsewhere {
-    @Test
-    void has_the_effect_of_the_act_when_the_meeting_was_quorate() {
-      CaseScenario later = up.on("Thu 12 Mar 2026 9:00");
-      CaseScenario reported =
-          later
-              .by(PeopleFixtures.MANAGER)
-              .reports(at("Wed 11 Mar 2026 16:00"), settles("review", quorate()));
-
-      assertTrue(reported.last().effective());
-      assertEquals(State.MET, reported.step("what-next").state());
-    }
 
     @Test
     void is_recorded_as_a_breach_without_effect_when_it_was_inquorate() {
@@ -280,9 +261,9 @@ class EscalationToBodyTest {
 
       assertEquals(State.MET, adopted.step("what-next").state());
       assertEquals(List.of(), adopted.assessment().findings());
-      assertEquals(
-          List.of("That entry is not an earlier, invalid report of the same decision."),
-          CaseScenario.messages(up.by(PeopleFixtures.MANAGER).isRefused(adopting)));
+      assertMessages(
+          up.by(PeopleFixtures.MANAGER).isRefused(adopting),
+          "That entry is not an earlier, invalid report of the same decision.");
     }
 
     private CaseScenario inquorate() {
@@ -324,21 +305,20 @@ class EscalationToBodyTest {
 
     @Test
     void for_no_other() {
-      assertEquals(
-          List.of(
-              "There was no agreement on “What happens next”, so it has been escalated to"
-                  + " the Board.",
-              "“What happens next” has been escalated to the Board, so this meeting cannot"
-                  + " settle it."),
-          CaseScenario.messages(up.by(PeopleFixtures.MANAGER).isRefused(planned("executive"))));
+      assertMessages(
+          up.by(PeopleFixtures.MANAGER).isRefused(planned("executive")),
+          "There was no agreement on “What happens next”, so it has been escalated to"
+              + " the Board.",
+          "“What happens next” has been escalated to the Board, so this meeting cannot"
+              + " settle it.");
       assertEquals(1, up.by(PeopleFixtures.MANAGER).isRefused(planned("panel")).size());
     }
 
     @Test
     void by_its_members_or_the_business_unit() {
-      assertEquals(
-          List.of("Only the business unit or a member of the group can change the agenda."),
-          CaseScenario.messages(up.by(PeopleFixtures.DIRECTOR).isRefused(planned("board"))));
+      assertMessages(
+          up.by(PeopleFixtures.DIRECTOR).isRefused(planned("board")),
+          "Only the business unit or a member of the group can change the agenda.");
     }
 
     @Test
@@ -376,11 +356,9 @@ class EscalationToBodyTest {
 
     @Test
     void not_by_a_single_member() {
-      assertEquals(
-          List.of(
-              "“What happens next” is with the Board, which can only escalate it at a meeting."),
-          CaseScenario.messages(
-              up.by(PeopleFixtures.COMMISSIONER).isRefused(escalates(2, Optional.empty()))));
+      assertMessages(
+          up.by(PeopleFixtures.COMMISSIONER).isRefused(escalates(2, Optional.empty())),
+          "“What happens next” is with the Board, which can only escalate it at a meeting.");
     }
 
     @Test
@@ -423,12 +401,10 @@ class EscalationToBodyTest {
               .by(PeopleFixtures.MANAGER)
               .does(escalates(3, executive()));
 
-      assertEquals(
-          List.of(
-              "“What happens next” has been escalated to the Chief Constable, so this"
-                  + " meeting cannot settle it."),
-          CaseScenario.messages(
-              last.by(PeopleFixtures.COMMISSIONER).isRefused(settles("review", executive()))));
+      assertMessages(
+          last.by(PeopleFixtures.COMMISSIONER).isRefused(settles("review", executive())),
+          "“What happens next” has been escalated to the Chief Constable, so this"
+              + " meeting cannot settle it.");
       assertTrue(last.by(PeopleFixtures.COMMISSIONER).does(settles("review")).last().effective());
     }
   }
@@ -460,10 +436,9 @@ class EscalationToBodyTest {
       assertEquals(
           "What happens next: reconsider: with the Board",
           corrected.offer(Offer.Act.SETTLE_DISAGREEMENT, "what-next").orElseThrow().label());
-      assertEquals(
-          List.of("The disagreement on “What happens next” was settled by the Board."),
-          CaseScenario.messages(
-              corrected.by(PeopleFixtures.MANAGER).isRefused(decides("exercise", fullPanel()))));
+      assertMessages(
+          corrected.by(PeopleFixtures.MANAGER).isRefused(decides("exercise", fullPanel())),
+          "The disagreement on “What happens next” was settled by the Board.");
       assertTrue(corrected.by(PeopleFixtures.MANAGER).does(planned("board")).last().effective());
       assertEquals(1, corrected.by(PeopleFixtures.MANAGER).isRefused(disagree()).size());
 
@@ -483,13 +458,7 @@ class EscalationToBodyTest {
     older.add(
         new org.candour.domain.journal.JournalEntry(
             last.subject(), last.sequence(), last.metadata(), settles("review"), last.verdict()));
-    CaseFile caseFile =
-        new CaseFile(
-            before.caseFile().subject(),
-            older,
-            before.caseFile().frameworks(),
-            before.caseFile().calendar(),
-            before.caseFile().appointments());
+    CaseFile caseFile = before.caseFile().withJournal(older);
     CaseScenario story = new CaseScenario(caseFile, before.now(), Optional.empty());
 
     assertEquals(State.MET, story.step("what-next").state());

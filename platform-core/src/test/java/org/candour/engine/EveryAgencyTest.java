@@ -1,6 +1,5 @@
 package org.candour.engine;
 
-import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,10 +39,7 @@ class EveryAgencyTest {
                 "notify", "Checks sent", "NS-G-05", PathwayFixtures.DIRECTOR, StepGuard.none())
             .step();
     ReviewType rapid = PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(sent, checks));
-    return CaseScenario.referred(
-        CaseScenario.blank(
-            Northshire.version(1, day("Thu 1 Jan 2026"), rapid), "Mon 2 Mar 2026 9:00"),
-        false);
+    return CaseScenario.referredUnder(Northshire.first(rapid));
   }
 
   private static Owner every() {

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.corrects;
 import static org.candour.engine.CaseScenario.extended;
 import static org.candour.engine.CaseScenario.notified;
@@ -83,12 +84,11 @@ class ExtensionAdmissionTest {
 
     @Test
     void it_is_never_to_an_earlier_day() {
-      assertEquals(
-          List.of("The new due date must be after 20 March 2026."),
-          CaseScenario.messages(
-              given
-                  .by(PeopleFixtures.DIRECTOR)
-                  .isRefused(extended("returns", "NS-H-03", "Fri 20 Mar 2026"))));
+      assertMessages(
+          given
+              .by(PeopleFixtures.DIRECTOR)
+              .isRefused(extended("returns", "NS-H-03", "Fri 20 Mar 2026")),
+          "The new due date must be after 20 March 2026.");
     }
   }
 
@@ -98,9 +98,7 @@ class ExtensionAdmissionTest {
     void to_an_unauthorised_user() {
       List<Reason> refused = asked.by(PeopleFixtures.OFFICER).isRefused(extended);
 
-      assertEquals(
-          List.of("Only the chair of the Review Panel can extend this deadline."),
-          CaseScenario.messages(refused));
+      assertMessages(refused, "Only the chair of the Review Panel can extend this deadline.");
       assertEquals("NS-H-04", refused.get(0).rule().orElseThrow().id().value());
     }
 
@@ -122,9 +120,7 @@ class ExtensionAdmissionTest {
               .by(PeopleFixtures.DIRECTOR)
               .isRefused(extended("notice", "NS-H-01", "Fri 20 Mar 2026"));
 
-      assertEquals(
-          List.of("The deadline for “Notify the national panel” cannot be extended."),
-          CaseScenario.messages(refused));
+      assertMessages(refused, "The deadline for “Notify the national panel” cannot be extended.");
       assertEquals(
           Optional.of(
               "If you miss it, you can still complete the task. It will be marked as late."),
@@ -150,43 +146,38 @@ class ExtensionAdmissionTest {
               .by(PeopleFixtures.DIRECTOR)
               .isRefused(extended("commission", "NS-H-10", "Tue 10 Mar 2026"));
 
-      assertEquals(
-          List.of("10 March 2026 was already in the past on 11 March 2026 at 2pm."),
-          CaseScenario.messages(refused));
+      assertMessages(refused, "10 March 2026 was already in the past on 11 March 2026 at 2pm.");
       assertEquals(Optional.of("until"), refused.get(0).field());
     }
 
     @Test
     void without_a_reason() {
-      assertEquals(
-          List.of("Enter a reason for the new date."),
-          CaseScenario.messages(
-              asked
-                  .by(PeopleFixtures.DIRECTOR)
-                  .isRefused(
-                      new ProgressEvent.Extended(
-                          "r1", "returns", "NS-H-03", day("Fri 20 Mar 2026"), Map.of()))));
+      assertMessages(
+          asked
+              .by(PeopleFixtures.DIRECTOR)
+              .isRefused(
+                  new ProgressEvent.Extended(
+                      "r1", "returns", "NS-H-03", day("Fri 20 Mar 2026"), Map.of())),
+          "Enter a reason for the new date.");
     }
 
     @Test
     void for_a_limit_the_step_does_not_have() {
-      assertEquals(
-          List.of("“Return what you hold” has no deadline under that rule."),
-          CaseScenario.messages(
-              asked
-                  .by(PeopleFixtures.DIRECTOR)
-                  .isRefused(extended("returns", "NS-H-99", "Fri 20 Mar 2026"))));
+      assertMessages(
+          asked
+              .by(PeopleFixtures.DIRECTOR)
+              .isRefused(extended("returns", "NS-H-99", "Fri 20 Mar 2026")),
+          "“Return what you hold” has no deadline under that rule.");
     }
 
     @Test
     void for_what_was_done_already_so_that_late_stays_late() {
       CaseScenario done = CaseScenario.referred().returned();
 
-      assertEquals(
-          List.of(
-              "“Return what you hold” has already been completed, so its deadline cannot"
-                  + " be changed."),
-          CaseScenario.messages(done.by(PeopleFixtures.DIRECTOR).isRefused(extended)));
+      assertMessages(
+          done.by(PeopleFixtures.DIRECTOR).isRefused(extended),
+          "“Return what you hold” has already been completed, so its deadline cannot"
+              + " be changed.");
     }
 
     @Test

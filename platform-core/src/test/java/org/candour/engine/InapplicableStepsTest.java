@@ -6,7 +6,6 @@ import static org.candour.engine.PathwayFixtures.DIRECTOR;
 import static org.candour.engine.PathwayFixtures.duty;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,13 +32,7 @@ class InapplicableStepsTest {
    * apply.
    */
   private static CaseScenario with(Step... more) {
-    ReviewType type = PathwayFixtures.rapidReview(10);
-    List<Step> steps = new ArrayList<>(type.steps());
-    steps.addAll(List.of(more));
-    var framework =
-        Northshire.version(1, TestDates.day("Thu 1 Jan 2026"), PathwayFixtures.with(type, steps));
-    return CaseScenario.referred(CaseScenario.blank(framework, "Mon 2 Mar 2026 9:00"), false)
-        .returned();
+    return CaseScenario.referredUnder(Northshire.first(PathwayFixtures.adding(more))).returned();
   }
 
   private static CaseScenario decided(CaseScenario story, String option) {
@@ -112,9 +105,9 @@ class InapplicableStepsTest {
   void a_review_in_which_no_step_applies_counts_as_closed_on_the_day_of_its_referral() {
     ReviewType type =
         PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(afterADeath("m")));
-    var framework = Northshire.version(1, TestDates.day("Thu 1 Jan 2026"), type);
+    var framework = Northshire.first(type);
     CaseScenario story =
-        CaseScenario.referred(CaseScenario.blank(framework, "Mon 2 Mar 2026 9:00"), false)
+        CaseScenario.referredUnder(framework)
             .on("Wed 1 Apr 2026 9:00")
             .by(PeopleFixtures.MANAGER)
             .does(

@@ -50,7 +50,7 @@ class LeastDisclosureTest {
   private final CaseScenario returned = returned(withOutcomeNotice());
 
   private static Framework withOutcomeNotice() {
-    ReviewType plain = PathwayFixtures.rapidReview(10);
+
     Step notice =
         PathwayFixtures.duty(
                 "inform",
@@ -60,13 +60,11 @@ class LeastDisclosureTest {
                 new StepGuard(
                     Optional.empty(), List.of(new StepGuard.After("what-next", Set.of()))))
             .step();
-    List<Step> steps = new ArrayList<>(plain.steps());
-    steps.add(DutyBuilder.notifying(notice, INVOLVED));
-    return Northshire.version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
+    return Northshire.first(PathwayFixtures.adding(DutyBuilder.notifying(notice, INVOLVED)));
   }
 
   private static CaseScenario returned(Framework framework) {
-    return CaseScenario.referred(CaseScenario.blank(framework, "Mon 2 Mar 2026 9:00"), false)
+    return CaseScenario.referredUnder(framework)
         .asked()
         .by(MANAGER)
         .does(new TakesPart("icb", CLERK, true), new TakesPart("police", OFFICER, true))
@@ -260,8 +258,7 @@ class LeastDisclosureTest {
                 new Owner.OfBody("board", "the Board"),
                 afterDecision)
             .step());
-    CaseScenario early =
-        returned(Northshire.version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps)));
+    CaseScenario early = returned(Northshire.first(PathwayFixtures.with(plain, steps)));
     CaseScenario decided =
         early
             .on("Wed 11 Mar 2026 14:00")

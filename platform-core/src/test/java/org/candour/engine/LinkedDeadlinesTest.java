@@ -8,14 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
-import org.candour.domain.pathway.EndorsementFixture;
 import org.candour.domain.pathway.EndorsementOutcome;
-import org.candour.domain.pathway.EndorsementOutcomeFixture;
 import org.candour.domain.pathway.NoResponseRule;
-import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
@@ -30,15 +26,11 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Linked deadlines move together")
 class LinkedDeadlinesTest {
-  private static CaseScenario referred(Step... steps) {
-    return CaseScenario.referred(
-        CaseScenario.blank(TimeLimitFixtures.framework(steps), "Mon 2 Mar 2026 9:00"), false);
-  }
 
   @Nested
   class An_extension_of_a_decision {
     private final CaseScenario given =
-        referred(before(), decision(), answer(), outcome())
+        CaseScenario.referredWith(before(), decision(), answer(), outcome())
             .by(PeopleFixtures.DIRECTOR)
             .does(extended("decide", "NS-H-51", "Mon 30 Mar 2026"));
 
@@ -78,7 +70,7 @@ class LinkedDeadlinesTest {
     }
 
     private static Step answer() {
-      return EndorsementFixture.of(
+      return new Step.Endorsement(
           "answer",
           "Scrutineer's answer",
           RuleFixtures.rule("NS-I-51", "The scrutineer answers."),
@@ -87,14 +79,11 @@ class LinkedDeadlinesTest {
           new Owner.HolderOf("scrutineer", "the Independent Scrutineer"),
           List.of(),
           "decide",
-          List.of(
-              EndorsementOutcomeFixture.of(
-                  "agree",
-                  "Agrees",
-                  EndorsementOutcome.Effect.PASSES,
-                  OutcomeEffect.none(),
-                  Set.of())),
-          NoResponseRule.WAITS);
+          List.of(DecisionFixtures.outcome("agree", "Agrees", EndorsementOutcome.Effect.PASSES)),
+          NoResponseRule.WAITS,
+          Optional.empty(),
+          false,
+          StepLabels.NONE);
     }
 
     private static Step outcome() {
@@ -155,7 +144,7 @@ class LinkedDeadlinesTest {
 
     @Test
     void sets_the_deadline_of_a_step_that_must_precede_it() {
-      CaseScenario story = referred(copy(), publish());
+      CaseScenario story = CaseScenario.referredWith(copy(), publish());
       assertEquals(List.of(), story.step("copy").due());
 
       CaseScenario planned =
@@ -170,38 +159,16 @@ class LinkedDeadlinesTest {
 
   @Nested
   class A_duty_fulfilled_by_the_referral {
-    private final CaseScenario story = referred(form());
+    private final CaseScenario story = CaseScenario.referredWith(form());
 
     private static Step form() {
-      Step.Obligation form =
-          PathwayFixtures.duty(
-                  "form", "Form sent", "NS-F-50", PathwayFixtures.MANAGER, StepGuard.none())
-              .by(
-                  PathwayFixtures.within(
-                      "NS-H-54", PathwayFixtures.elapsed(1), PathwayFixtures.REFERRAL))
-              .step();
-      return new Step.Obligation(
-          form.id(),
-          form.name(),
-          form.rule(),
-          form.guard(),
-          form.limits(),
-          form.owner(),
-          form.questions(),
-          new Step.Obligation.Responses(form.answers(), Set.of(), false),
-          form.recipients(),
-          new Step.Obligation.Completion(
-              true,
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty()),
-          StepLabels.NONE);
+      return PathwayFixtures.duty(
+              "form", "Form sent", "NS-F-50", PathwayFixtures.MANAGER, StepGuard.none())
+          .by(
+              PathwayFixtures.within(
+                  "NS-H-54", PathwayFixtures.elapsed(1), PathwayFixtures.REFERRAL))
+          .doneByReferral()
+          .step();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.fullPanel;
 import static org.candour.engine.CaseScenario.panel;
@@ -74,14 +75,12 @@ class MeetingRecordConfirmationTest {
 
     @Test
     void cannot_be_confirmed_by_its_recorder_or_another_member() {
-      assertEquals(
-          List.of("You recorded this, so another person must confirm it."),
-          CaseScenario.messages(
-              byANurse.by(PeopleFixtures.NURSE).isRefused(says(Answer.CONFIRMED))));
-      assertEquals(
-          List.of("Only the meeting’s chair or the business unit can confirm this."),
-          CaseScenario.messages(
-              byANurse.by(PeopleFixtures.INSPECTOR).isRefused(says(Answer.CONFIRMED))));
+      assertMessages(
+          byANurse.by(PeopleFixtures.NURSE).isRefused(says(Answer.CONFIRMED)),
+          "You recorded this, so another person must confirm it.");
+      assertMessages(
+          byANurse.by(PeopleFixtures.INSPECTOR).isRefused(says(Answer.CONFIRMED)),
+          "Only the meeting’s chair or the business unit can confirm this.");
     }
 
     @Test
@@ -125,10 +124,9 @@ class MeetingRecordConfirmationTest {
     void is_confirmed_once() {
       CaseScenario confirmed = byANurse.by(PeopleFixtures.DIRECTOR).does(says(Answer.CONFIRMED));
 
-      assertEquals(
-          List.of("This has already taken effect."),
-          CaseScenario.messages(
-              confirmed.by(PeopleFixtures.MANAGER).isRefused(says(Answer.CONFIRMED))));
+      assertMessages(
+          confirmed.by(PeopleFixtures.MANAGER).isRefused(says(Answer.CONFIRMED)),
+          "This has already taken effect.");
     }
 
     @Test
@@ -186,18 +184,16 @@ class MeetingRecordConfirmationTest {
 
     @Test
     void is_the_only_one_who_may_deny_it() {
-      assertEquals(
-          List.of("You are not recorded as attending that meeting."),
-          CaseScenario.messages(
-              decided.by(PeopleFixtures.HEAD).isRefused(says(Answer.VOTED_OTHERWISE))));
-      assertEquals(
-          List.of("Only the person who made this statement can correct it."),
-          CaseScenario.messages(
-              decided
-                  .by(PeopleFixtures.INSPECTOR)
-                  .does(says(Answer.NOT_THERE))
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(CaseScenario.withdraws(sequence + 1))));
+      assertMessages(
+          decided.by(PeopleFixtures.HEAD).isRefused(says(Answer.VOTED_OTHERWISE)),
+          "You are not recorded as attending that meeting.");
+      assertMessages(
+          decided
+              .by(PeopleFixtures.INSPECTOR)
+              .does(says(Answer.NOT_THERE))
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(CaseScenario.withdraws(sequence + 1)),
+          "Only the person who made this statement can correct it.");
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.MeetingScenario.called;
 import static org.candour.engine.MeetingScenario.listed;
 import static org.candour.engine.TestDates.at;
@@ -30,12 +31,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Invitees say whether they will attend a meeting")
 class MeetingRsvpTest {
-  private final MeetingScenario ahead =
-      MeetingScenario.of("panel")
-          .by(PeopleFixtures.MANAGER)
-          .records(called("m1", "Wed 11 Mar 2026 14:00"))
-          .by(PeopleFixtures.MANAGER)
-          .records(listed("baby"));
+  private final MeetingScenario ahead = MeetingScenario.booked("panel");
 
   private static JournalEvent rsvp(PersonId person, boolean comes, PersonId... deputy) {
     return new MeetingAnswered("m1", person, comes, List.of(deputy).stream().findFirst());
@@ -71,28 +67,25 @@ class MeetingRsvpTest {
     assertTrue(
         new Invitees(sent.bodyFile(), sent.status()).people().contains(PeopleFixtures.SERGEANT),
         "the deputy has it in their calendar");
-    assertEquals(
-        List.of("That person is not a deputy for this member."),
-        CaseScenario.messages(
-            ahead
-                .by(PeopleFixtures.NURSE)
-                .isRefused(rsvp(PeopleFixtures.NURSE, false, PeopleFixtures.SERGEANT))));
+    assertMessages(
+        ahead
+            .by(PeopleFixtures.NURSE)
+            .isRefused(rsvp(PeopleFixtures.NURSE, false, PeopleFixtures.SERGEANT)),
+        "That person is not a deputy for this member.");
   }
 
   @Test
   void for_themselves_and_the_business_unit_for_others() {
-    assertEquals(
-        List.of("You cannot reply to an invitation for another person."),
-        CaseScenario.messages(
-            ahead.by(PeopleFixtures.NURSE).isRefused(rsvp(PeopleFixtures.INSPECTOR, false))));
+    assertMessages(
+        ahead.by(PeopleFixtures.NURSE).isRefused(rsvp(PeopleFixtures.INSPECTOR, false)),
+        "You cannot reply to an invitation for another person.");
     assertEquals(
         List.of(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE),
         awaitingReply(
             ahead.by(PeopleFixtures.MANAGER).records(rsvp(PeopleFixtures.INSPECTOR, false))));
-    assertEquals(
-        List.of("That person is not invited to this meeting."),
-        CaseScenario.messages(
-            ahead.by(PeopleFixtures.CLERK).isRefused(rsvp(PeopleFixtures.CLERK, true))));
+    assertMessages(
+        ahead.by(PeopleFixtures.CLERK).isRefused(rsvp(PeopleFixtures.CLERK, true)),
+        "That person is not invited to this meeting.");
   }
 
   @Test
@@ -105,10 +98,9 @@ class MeetingRsvpTest {
             .records(new MeetingEvent.MeetingMoved("m1", at("Thu 12 Mar 2026 14:00")));
     assertEquals(3, awaitingReply(moved).size());
     MeetingScenario over = moved.on("Fri 13 Mar 2026 9:00");
-    assertEquals(
-        List.of("This meeting has already taken place."),
-        CaseScenario.messages(
-            over.by(PeopleFixtures.NURSE).isRefused(rsvp(PeopleFixtures.NURSE, false))));
+    assertMessages(
+        over.by(PeopleFixtures.NURSE).isRefused(rsvp(PeopleFixtures.NURSE, false)),
+        "This meeting has already taken place.");
     assertEquals(
         2,
         awaitingReply(over.by(PeopleFixtures.MANAGER).records(rsvp(PeopleFixtures.NURSE, false)))

@@ -48,6 +48,15 @@ public record MeetingScenario(BodyFile bodyFile, AtInstant now) {
         .on("Wed 11 Mar 2026 14:00");
   }
 
+  /** Books a meeting for 11 March 2026 at 2pm, with only the baby's case on its agenda. */
+  static MeetingScenario booked(String body) {
+    return of(body)
+        .by(PeopleFixtures.MANAGER)
+        .records(called("m1", "Wed 11 Mar 2026 14:00"))
+        .by(PeopleFixtures.MANAGER)
+        .records(listed("baby"));
+  }
+
   static MeetingScenario of(String body) {
     Map<String, BodyFile.CaseSummary> cases =
         Map.of("school", summary(true), "baby", summary(false), "other", summary(false));

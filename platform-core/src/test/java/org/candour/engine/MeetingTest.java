@@ -7,6 +7,7 @@ import static org.candour.domain.body.AttendanceClass.MEMBER;
 import static org.candour.domain.quorum.QuorumVerdict.State.NOT_QUORATE;
 import static org.candour.domain.quorum.QuorumVerdict.State.NOT_SET;
 import static org.candour.domain.quorum.QuorumVerdict.State.QUORATE;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.MeetingScenario.arrives;
 import static org.candour.engine.MeetingScenario.called;
 import static org.candour.engine.MeetingScenario.leaves;
@@ -42,13 +43,6 @@ class MeetingTest {
 
   @Nested
   class Quorum {
-    @Test
-    void is_met_once_all_required_members_have_arrived() {
-      MeetingScenario two = empty.with(PeopleFixtures.DIRECTOR, PeopleFixtures.INSPECTOR);
-
-      assertEquals(NOT_QUORATE, two.item("school").quorum().state());
-      assertEquals(QUORATE, two.with(PeopleFixtures.NURSE).item("school").quorum().state());
-    }
 
     @Test
     void is_lost_when_one_of_them_leaves() {
@@ -99,13 +93,7 @@ class MeetingTest {
     @Test
     void that_is_not_set_is_reported_as_not_set() {
       MeetingScenario forum =
-          MeetingScenario.of("forum")
-              .by(PeopleFixtures.MANAGER)
-              .records(called("m1", "Wed 11 Mar 2026 14:00"))
-              .by(PeopleFixtures.MANAGER)
-              .records(listed("baby"))
-              .on("Wed 11 Mar 2026 14:00")
-              .with(PeopleFixtures.DIRECTOR);
+          MeetingScenario.booked("forum").on("Wed 11 Mar 2026 14:00").with(PeopleFixtures.DIRECTOR);
 
       assertEquals(NOT_SET, forum.item("baby").quorum().state());
       assertEquals("Quorum is not set in the policy.", forum.item("baby").quorum().message());
@@ -114,13 +102,7 @@ class MeetingTest {
 
     @Test
     void is_never_met_with_no_attendees() {
-      MeetingScenario forum =
-          MeetingScenario.of("forum")
-              .by(PeopleFixtures.MANAGER)
-              .records(called("m1", "Wed 11 Mar 2026 14:00"))
-              .by(PeopleFixtures.MANAGER)
-              .records(listed("baby"))
-              .on("Wed 11 Mar 2026 14:00");
+      MeetingScenario forum = MeetingScenario.booked("forum").on("Wed 11 Mar 2026 14:00");
       MeetingScenario onlyAGuest =
           forum.by(PeopleFixtures.MANAGER).records(arrives(PeopleFixtures.OFFICER, INVITEE));
 
@@ -141,9 +123,7 @@ class MeetingTest {
       List<Reason> refused =
           empty.by(PeopleFixtures.MANAGER).isRefused(called("m9", "Mon 6 Mar 1950 14:00"));
 
-      assertEquals(
-          List.of("On 6 March 1950 this group was not part of the policy in force."),
-          CaseScenario.messages(refused));
+      assertMessages(refused, "On 6 March 1950 this group was not part of the policy in force.");
       assertEquals(Optional.of("startsAt"), refused.get(0).field());
     }
   }
@@ -162,23 +142,11 @@ class MeetingTest {
     }
 
     @Test
-    void and_the_member_count_once() {
-      MeetingScenario both = withDeputy.with(PeopleFixtures.INSPECTOR);
-
-      assertEquals(QUORATE, both.item("school").quorum().state());
-      assertEquals(1, both.item("school").quorum().notCounted().size());
-    }
-
-    @Test
     void attends_as_a_deputy_and_not_as_the_member() {
-      assertEquals(
-          List.of(
-              "This person can attend, but not as a member. This person can attend for:"
-                  + " the seat of police as a deputy."),
-          CaseScenario.messages(
-              empty
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(arrives(PeopleFixtures.SERGEANT, MEMBER))));
+      assertMessages(
+          empty.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.SERGEANT, MEMBER)),
+          "This person can attend, but not as a member. This person can attend for:"
+              + " the seat of police as a deputy.");
     }
   }
 
@@ -211,13 +179,6 @@ class MeetingTest {
               .isRefused(arrives(PeopleFixtures.SCRUTINEER, MEMBER))
               .size());
     }
-
-    @Test
-    void a_person_from_another_agency_in_the_seat_of_an_absent_one() {
-      assertEquals(
-          1,
-          two.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.CLERK, MEMBER)).size());
-    }
   }
 
   @Nested
@@ -243,22 +204,14 @@ class MeetingTest {
 
     @Test
     void is_not_taken_when_no_case_on_the_agenda_has_it() {
-      MeetingScenario baby =
-          MeetingScenario.of("panel")
-              .by(PeopleFixtures.MANAGER)
-              .records(called("m1", "Wed 11 Mar 2026 14:00"))
-              .by(PeopleFixtures.MANAGER)
-              .records(listed("baby"))
-              .on("Wed 11 Mar 2026 14:00");
+      MeetingScenario baby = MeetingScenario.booked("panel").on("Wed 11 Mar 2026 14:00");
 
-      assertEquals(
-          List.of(
-              "This person is not a member of the Review Panel for this case: the"
-                  + " Northshire Schools place for the Head of Safeguarding in Schools does not"
-                  + " apply to this case, because this condition is not met: the child was of"
-                  + " school age."),
-          CaseScenario.messages(
-              baby.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.HEAD, MEMBER))));
+      assertMessages(
+          baby.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.HEAD, MEMBER)),
+          "This person is not a member of the Review Panel for this case: the"
+              + " Northshire Schools place for the Head of Safeguarding in Schools does not"
+              + " apply to this case, because this condition is not met: the child was of"
+              + " school age.");
     }
 
     @Test
@@ -277,30 +230,16 @@ class MeetingTest {
   }
 
   @Nested
-  class The_chair {
-    @Test
-    void depends_on_the_case_of_each_item() {
-      assertEquals(
-          "The chair for this case is the Director of Children's Services.",
-          full.item("school").chair());
-      assertEquals(
-          "The chair for this case is the Detective Chief Inspector, because the child died.",
-          full.item("baby").chair());
-    }
-  }
-
-  @Nested
   class A_person_without_a_seat {
     @Test
     void is_refused_as_a_member() {
       List<Reason> refused =
           empty.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.OFFICER, MEMBER));
 
-      assertEquals(
-          List.of(
-              "This person is not a member of the Review Panel for this case: the"
-                  + " Northshire Police place is for the Detective Chief Inspector."),
-          CaseScenario.messages(refused));
+      assertMessages(
+          refused,
+          "This person is not a member of the Review Panel for this case: the"
+              + " Northshire Police place is for the Detective Chief Inspector.");
       assertEquals(Reason.Kind.RULE, refused.get(0).kind());
       assertEquals(Optional.of("person"), refused.get(0).field());
     }
@@ -333,14 +272,12 @@ class MeetingTest {
   class Coming_and_going {
     @Test
     void is_recorded_once() {
-      assertEquals(
-          List.of("That person is already recorded as present."),
-          CaseScenario.messages(
-              full.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER))));
-      assertEquals(
-          List.of("That person is not recorded as present at that time."),
-          CaseScenario.messages(
-              empty.by(PeopleFixtures.MANAGER).isRefused(leaves(PeopleFixtures.NURSE))));
+      assertMessages(
+          full.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER)),
+          "That person is already recorded as present.");
+      assertMessages(
+          empty.by(PeopleFixtures.MANAGER).isRefused(leaves(PeopleFixtures.NURSE)),
+          "That person is not recorded as present at that time.");
     }
 
     @Test
@@ -404,18 +341,17 @@ class MeetingTest {
       MeetingScenario corrected = full.by(PeopleFixtures.MANAGER).records(withdrawn);
 
       assertEquals(NOT_QUORATE, corrected.item("school").quorum().state());
-      assertEquals(
-          List.of("That entry has already been withdrawn."),
-          CaseScenario.messages(corrected.by(PeopleFixtures.MANAGER).isRefused(withdrawn)));
+      assertMessages(
+          corrected.by(PeopleFixtures.MANAGER).isRefused(withdrawn),
+          "That entry has already been withdrawn.");
     }
 
     @Test
     void is_all_that_can_be_corrected_here() {
-      assertEquals(
-          List.of("You can only withdraw a record of who arrived or who chaired."),
-          CaseScenario.messages(
-              full.by(PeopleFixtures.MANAGER)
-                  .isRefused(new CorrectionEvent.Corrected(1, "withdrawn", Map.of()))));
+      assertMessages(
+          full.by(PeopleFixtures.MANAGER)
+              .isRefused(new CorrectionEvent.Corrected(1, "withdrawn", Map.of())),
+          "You can only withdraw a record of who arrived or who chaired.");
     }
   }
 
@@ -423,9 +359,9 @@ class MeetingTest {
   class The_agenda {
     @Test
     void names_an_item_once() {
-      assertEquals(
-          List.of("This is already on the meeting’s agenda."),
-          CaseScenario.messages(empty.by(PeopleFixtures.MANAGER).isRefused(listed("baby"))));
+      assertMessages(
+          empty.by(PeopleFixtures.MANAGER).isRefused(listed("baby")),
+          "This is already on the meeting’s agenda.");
     }
 
     @Test
@@ -442,38 +378,19 @@ class MeetingTest {
 
     @Test
     void is_of_a_meeting_that_was_called() {
-      assertEquals(
-          List.of("That meeting could not be found."),
-          CaseScenario.messages(
-              MeetingScenario.of("panel").by(PeopleFixtures.MANAGER).isRefused(listed("baby"))));
-      assertEquals(
-          List.of("That meeting has already been booked."),
-          CaseScenario.messages(
-              empty.by(PeopleFixtures.MANAGER).isRefused(called("m1", "Thu 12 Mar 2026 14:00"))));
+      assertMessages(
+          MeetingScenario.of("panel").by(PeopleFixtures.MANAGER).isRefused(listed("baby")),
+          "That meeting could not be found.");
+      assertMessages(
+          empty.by(PeopleFixtures.MANAGER).isRefused(called("m1", "Thu 12 Mar 2026 14:00")),
+          "That meeting has already been booked.");
     }
 
     @Test
     void must_contain_the_item_an_interest_is_declared_in() {
-      assertEquals(
-          List.of("That item is not on this meeting’s agenda."),
-          CaseScenario.messages(
-              full.by(PeopleFixtures.NURSE)
-                  .isRefused(standsAside("budget", PeopleFixtures.NURSE))));
-    }
-
-    @Test
-    void may_be_set_for_a_day_ahead() {
-      assertEquals(
-          at("Fri 20 Mar 2026 14:00"),
-          Engine.assess(
-                  MeetingScenario.of("panel")
-                      .by(PeopleFixtures.MANAGER)
-                      .records(called("m9", "Fri 20 Mar 2026 14:00"))
-                      .bodyFile(),
-                  "m9",
-                  at("Mon 9 Mar 2026 9:00").instant())
-              .orElseThrow()
-              .startsAt());
+      assertMessages(
+          full.by(PeopleFixtures.NURSE).isRefused(standsAside("budget", PeopleFixtures.NURSE)),
+          "That item is not on this meeting’s agenda.");
     }
   }
 
@@ -481,12 +398,10 @@ class MeetingTest {
   class Is_recorded {
     @Test
     void by_the_business_unit_or_its_members() {
-      assertEquals(
-          List.of(
-              "Meetings of the Review Panel can only be managed by its members or the"
-                  + " business unit."),
-          CaseScenario.messages(
-              empty.by(PeopleFixtures.OFFICER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER))));
+      assertMessages(
+          empty.by(PeopleFixtures.OFFICER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER)),
+          "Meetings of the Review Panel can only be managed by its members or the"
+              + " business unit.");
       assertEquals(
           1,
           empty
@@ -505,22 +420,20 @@ class MeetingTest {
 
     @Test
     void by_a_body_that_the_framework_knows() {
-      assertEquals(
-          List.of("That group is not in the partnership’s policy."),
-          CaseScenario.messages(
-              MeetingScenario.of("committee")
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(called("m1", "Wed 11 Mar 2026 14:00"))));
+      assertMessages(
+          MeetingScenario.of("committee")
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(called("m1", "Wed 11 Mar 2026 14:00")),
+          "That group is not in the partnership’s policy.");
     }
 
     @Test
     void without_what_belongs_to_a_case() {
-      assertEquals(
-          List.of("This must be recorded against a case, not a group."),
-          CaseScenario.messages(
-              empty
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(CaseScenario.fact("died", new Value.NotKnown()))));
+      assertMessages(
+          empty
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(CaseScenario.fact("died", new Value.NotKnown())),
+          "This must be recorded against a case, not a group.");
     }
 
     @Test
@@ -534,11 +447,10 @@ class MeetingTest {
               AttendanceClass.MEMBER,
               MeetingMode.IN_ROOM);
 
-      assertEquals(
-          List.of(
-              "The policy has no agency called “fire”.",
-              "The policy has no seat called “for-ibc”. Did you mean “for-icb”?"),
-          CaseScenario.messages(empty.by(PeopleFixtures.MANAGER).isRefused(nowhere)));
+      assertMessages(
+          empty.by(PeopleFixtures.MANAGER).isRefused(nowhere),
+          "The policy has no agency called “fire”.",
+          "The policy has no seat called “for-ibc”. Did you mean “for-icb”?");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package org.candour.engine;
 
 import static org.candour.domain.body.AttendanceClass.MEMBER;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.MeetingScenario.arrives;
-import static org.candour.engine.MeetingScenario.called;
 import static org.candour.engine.MeetingScenario.listed;
 import static org.candour.engine.TestDates.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -28,12 +28,7 @@ import org.junit.jupiter.api.Test;
 class MeetingTimingTest {
   private static final JournalEvent CONCLUDED =
       new AgendaEvent.ItemConcluded("m1", "baby", "review");
-  private final MeetingScenario ahead =
-      MeetingScenario.of("panel")
-          .by(PeopleFixtures.MANAGER)
-          .records(called("m1", "Wed 11 Mar 2026 14:00"))
-          .by(PeopleFixtures.MANAGER)
-          .records(listed("baby"));
+  private final MeetingScenario ahead = MeetingScenario.booked("panel");
 
   private static JournalEvent moved(String starts) {
     return new MeetingEvent.MeetingMoved("m1", at(starts));
@@ -59,11 +54,10 @@ class MeetingTimingTest {
       MeetingScenario early = ahead.on("Wed 11 Mar 2026 13:59").with(PeopleFixtures.DIRECTOR);
       List<Reason> refused = early.by(PeopleFixtures.MANAGER).isRefused(CONCLUDED);
 
-      assertEquals(
-          List.of(
-              "This meeting is booked for 11 March 2026 at 2pm, so you cannot record a"
-                  + " decision before then."),
-          CaseScenario.messages(refused));
+      assertMessages(
+          refused,
+          "This meeting is booked for 11 March 2026 at 2pm, so you cannot record a"
+              + " decision before then.");
       assertTrue(refused.get(0).remedy().orElse("").contains("change the start time"));
       assertTrue(
           early
@@ -94,10 +88,9 @@ class MeetingTimingTest {
 
     @Test
     void by_people_recorded_as_arriving_days_early() {
-      assertEquals(
-          List.of("This meeting is on 11 March 2026, so you cannot record attendance yet."),
-          CaseScenario.messages(
-              ahead.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER))));
+      assertMessages(
+          ahead.by(PeopleFixtures.MANAGER).isRefused(arrives(PeopleFixtures.NURSE, MEMBER)),
+          "This meeting is on 11 March 2026, so you cannot record attendance yet.");
     }
   }
 
@@ -129,12 +122,9 @@ class MeetingTimingTest {
       MeetingScenario meetingScenario =
           ahead.on("Wed 11 Mar 2026 13:50").with(PeopleFixtures.NURSE);
 
-      assertEquals(
-          List.of("You cannot change the date because attendance has been recorded."),
-          CaseScenario.messages(
-              meetingScenario
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(moved("Thu 12 Mar 2026 10:00"))));
+      assertMessages(
+          meetingScenario.by(PeopleFixtures.MANAGER).isRefused(moved("Thu 12 Mar 2026 10:00")),
+          "You cannot change the date because attendance has been recorded.");
       assertEquals(
           at("Wed 11 Mar 2026 13:45"),
           meetingScenario
@@ -142,15 +132,12 @@ class MeetingTimingTest {
               .records(moved("Wed 11 Mar 2026 13:45"))
               .status()
               .startsAt());
-      assertEquals(
-          List.of(
-              "This meeting has started and attendance has been recorded, so it cannot be"
-                  + " moved."),
-          CaseScenario.messages(
-              meetingScenario
-                  .on("Wed 11 Mar 2026 14:00")
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(moved("Thu 12 Mar 2026 10:00"))));
+      assertMessages(
+          meetingScenario
+              .on("Wed 11 Mar 2026 14:00")
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(moved("Thu 12 Mar 2026 10:00")),
+          "This meeting has started and attendance has been recorded, so it cannot be" + " moved.");
       assertTrue(
           ahead
               .on("Thu 12 Mar 2026 9:00")
@@ -165,24 +152,21 @@ class MeetingTimingTest {
       MeetingScenario decided =
           ahead.on("Wed 11 Mar 2026 14:00").by(PeopleFixtures.MANAGER).records(CONCLUDED);
 
-      assertEquals(
-          List.of("A decision was recorded at this meeting, so it cannot be moved."),
-          CaseScenario.messages(
-              decided.by(PeopleFixtures.MANAGER).isRefused(moved("Thu 12 Mar 2026 10:00"))));
-      assertEquals(
-          List.of("A decision was recorded at this meeting, so it cannot be cancelled."),
-          CaseScenario.messages(
-              decided.by(PeopleFixtures.MANAGER).isRefused(cancelled("Nobody can come."))));
+      assertMessages(
+          decided.by(PeopleFixtures.MANAGER).isRefused(moved("Thu 12 Mar 2026 10:00")),
+          "A decision was recorded at this meeting, so it cannot be moved.");
+      assertMessages(
+          decided.by(PeopleFixtures.MANAGER).isRefused(cancelled("Nobody can come.")),
+          "A decision was recorded at this meeting, so it cannot be cancelled.");
     }
 
     @Test
     void needs_a_meeting_recorder_and_a_different_time() {
       assertEquals(
           1, ahead.by(PeopleFixtures.OFFICER).isRefused(moved("Thu 12 Mar 2026 10:00")).size());
-      assertEquals(
-          List.of("The meeting is already booked for that time."),
-          CaseScenario.messages(
-              ahead.by(PeopleFixtures.MANAGER).isRefused(moved("Wed 11 Mar 2026 14:00"))));
+      assertMessages(
+          ahead.by(PeopleFixtures.MANAGER).isRefused(moved("Wed 11 Mar 2026 14:00")),
+          "The meeting is already booked for that time.");
       assertEquals(
           1, ahead.by(PeopleFixtures.MANAGER).isRefused(moved("Mon 6 Mar 1950 14:00")).size());
     }
@@ -200,10 +184,9 @@ class MeetingTimingTest {
       for (JournalEvent more :
           List.of(
               listed("school"), moved("Thu 12 Mar 2026 10:00"), cancelled("Again."), CONCLUDED)) {
-        assertEquals(
-            List.of("This meeting was cancelled."),
-            CaseScenario.messages(
-                not.on("Wed 11 Mar 2026 14:00").by(PeopleFixtures.MANAGER).isRefused(more)));
+        assertMessages(
+            not.on("Wed 11 Mar 2026 14:00").by(PeopleFixtures.MANAGER).isRefused(more),
+            "This meeting was cancelled.");
       }
     }
 
@@ -223,8 +206,7 @@ class MeetingTimingTest {
     void it_needs_a_reason() {
       List<Reason> refused = ahead.by(PeopleFixtures.MANAGER).isRefused(cancelled(" "));
 
-      assertEquals(
-          List.of("Enter a reason for cancelling the meeting."), CaseScenario.messages(refused));
+      assertMessages(refused, "Enter a reason for cancelling the meeting.");
       assertEquals(Optional.of("reason"), refused.get(0).field());
     }
   }

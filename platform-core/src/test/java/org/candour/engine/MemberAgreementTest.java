@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.extended;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -51,9 +52,9 @@ class MemberAgreementTest {
   void ignores_duplicates_and_agreement_to_a_different_date() {
     CaseScenario caseScenario = decided.by(PeopleFixtures.DIRECTOR).does(AGREED);
 
-    assertEquals(
-        List.of("You have already agreed to this."),
-        CaseScenario.messages(caseScenario.by(PeopleFixtures.DIRECTOR).isRefused(AGREED)));
+    assertMessages(
+        caseScenario.by(PeopleFixtures.DIRECTOR).isRefused(AGREED),
+        "You have already agreed to this.");
     JournalEvent later = Agreed.to((Extended) extended("commission", "NS-H-10", "Tue 31 Mar 2026"));
     CaseScenario mixed =
         caseScenario.by(PeopleFixtures.INSPECTOR).does(later).by(PeopleFixtures.NURSE).does(AGREED);
@@ -122,12 +123,10 @@ class MemberAgreementTest {
   void is_not_given_once_the_time_is_over() {
     CaseScenario late = CaseScenario.referred().asked().on("Wed 25 Mar 2026 9:00");
 
-    assertEquals(
-        List.of(
-            "The deadline for “Return what you hold” passed on 13 March 2026. It can only"
-                + " be extended before it passes."),
-        CaseScenario.messages(
-            late.by(PeopleFixtures.DIRECTOR)
-                .isRefused(extended("returns", "NS-H-03", "Fri 27 Mar 2026"))));
+    assertMessages(
+        late.by(PeopleFixtures.DIRECTOR)
+            .isRefused(extended("returns", "NS-H-03", "Fri 27 Mar 2026")),
+        "The deadline for “Return what you hold” passed on 13 March 2026. It can only"
+            + " be extended before it passes.");
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.done;
 import static org.candour.engine.TestDates.day;
 import static org.candour.engine.TestDates.on;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
-import org.candour.domain.pathway.NextMeetingFixture;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -31,11 +31,7 @@ class MinimumGapStepTest {
       new DeadlineAnchor.StepPlanned("publish", "the planned date of “Publish the report”");
 
   private final CaseScenario story =
-      CaseScenario.referred(
-              CaseScenario.blank(
-                  TimeLimitFixtures.framework(copy(), publish()), "Mon 2 Mar 2026 9:00"),
-              false)
-          .on("Mon 23 Mar 2026 9:00");
+      CaseScenario.referredWith(copy(), publish()).on("Mon 23 Mar 2026 9:00");
 
   private static Step copy() {
     TimeLimitShape ahead =
@@ -110,11 +106,11 @@ class MinimumGapStepTest {
       List<Reason> refused =
           story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Tue 31 Mar 2026"));
 
-      assertEquals(
-          List.of(
-              "31 March 2026 is too early for “Publish the report”. The earliest date is 1"
-                  + " April 2026."),
-          CaseScenario.messages(refused));
+      assertMessages(
+          refused,
+          "31 March 2026 is too early for “Publish the report”. The earliest date is 1"
+              + " April 2026.");
+      assertEquals(Optional.of("on"), refused.get(0).field());
       assertEquals("NS-H-30", refused.get(0).rule().orElseThrow().id().value());
       assertTrue(
           story.by(PeopleFixtures.DIRECTOR).does(planned("Wed 1 Apr 2026")).last().effective());
@@ -127,12 +123,10 @@ class MinimumGapStepTest {
 
     @Test
     void is_planned_by_its_owner_or_the_business_unit() {
-      assertEquals(
-          List.of(
-              "The date of “Publish the report” can only be set by the Director or the"
-                  + " business unit."),
-          CaseScenario.messages(
-              story.by(PeopleFixtures.OFFICER).isRefused(planned("Wed 1 Apr 2026"))));
+      assertMessages(
+          story.by(PeopleFixtures.OFFICER).isRefused(planned("Wed 1 Apr 2026")),
+          "The date of “Publish the report” can only be set by the Director or the"
+              + " business unit.");
     }
 
     @Test
@@ -155,14 +149,6 @@ class MinimumGapStepTest {
     }
 
     @Test
-    void is_refused_with_an_error_on_the_date_field() {
-      List<Reason> refused =
-          story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Tue 31 Mar 2026"));
-
-      assertEquals(Optional.of("on"), refused.get(0).field());
-    }
-
-    @Test
     void cannot_be_planned_again_once_published() {
       CaseScenario out =
           story
@@ -172,42 +158,33 @@ class MinimumGapStepTest {
               .by(PeopleFixtures.DIRECTOR)
               .does(done("publish"));
 
-      assertEquals(
-          List.of("“Publish the report” has already been recorded, so its date cannot be changed."),
-          CaseScenario.messages(
-              out.by(PeopleFixtures.DIRECTOR).isRefused(planned("Fri 1 May 2026"))));
+      assertMessages(
+          out.by(PeopleFixtures.DIRECTOR).isRefused(planned("Fri 1 May 2026")),
+          "“Publish the report” has already been recorded, so its date cannot be changed.");
     }
   }
 
   @Nested
   class The_next_meeting {
     private final DeadlineAnchor next =
-        NextMeetingFixture.of("panel", PathwayFixtures.REFERRAL, "the next meeting of the panel");
+        new DeadlineAnchor.NextMeeting(
+            "panel", PathwayFixtures.REFERRAL, "the next meeting of the panel", false);
     private final CaseScenario story =
-        CaseScenario.referred(
-            CaseScenario.blank(
-                TimeLimitFixtures.framework(
-                    decision(),
-                    PathwayFixtures.duty(
-                            "papers",
-                            "Papers out",
-                            "NS-P-03",
-                            PathwayFixtures.DIRECTOR,
-                            StepGuard.none())
-                        .by(
-                            TimeLimitFixtures.limit(
-                                "NS-H-31",
-                                new TimeLimitShape.Earliest(
-                                    List.of(
-                                        new TimeLimitShape.Within(
-                                            new Days(21), PathwayFixtures.REFERRAL),
-                                        new TimeLimitShape.Within(
-                                            new org.candour.domain.time.BackwardLimit(
-                                                PathwayFixtures.elapsed(5)),
-                                            next)))))
-                        .step()),
-                "Mon 2 Mar 2026 9:00"),
-            false);
+        CaseScenario.referredWith(
+            decision(),
+            PathwayFixtures.duty(
+                    "papers", "Papers out", "NS-P-03", PathwayFixtures.DIRECTOR, StepGuard.none())
+                .by(
+                    TimeLimitFixtures.limit(
+                        "NS-H-31",
+                        new TimeLimitShape.Earliest(
+                            List.of(
+                                new TimeLimitShape.Within(new Days(21), PathwayFixtures.REFERRAL),
+                                new TimeLimitShape.Within(
+                                    new org.candour.domain.time.BackwardLimit(
+                                        PathwayFixtures.elapsed(5)),
+                                    next)))))
+                .step());
 
     private static Step decision() {
       return new Step.Decision(

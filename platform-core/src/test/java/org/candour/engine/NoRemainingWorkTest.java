@@ -2,14 +2,11 @@ package org.candour.engine;
 
 import static org.candour.engine.CaseScenario.done;
 import static org.candour.engine.TestDates.at;
-import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Step;
@@ -20,7 +17,6 @@ import org.candour.domain.time.Months;
 import org.candour.domain.time.Recurrence;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.WorkListItem;
-import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -51,17 +47,6 @@ class NoRemainingWorkTest {
         .step();
   }
 
-  private static CaseScenario of(Step... steps) {
-    return CaseScenario.referred(
-        CaseScenario.blank(
-            Northshire.version(
-                1,
-                day("Thu 1 Jan 2026"),
-                PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(steps))),
-            BEGINS),
-        false);
-  }
-
   private static Optional<ReviewEnding> ended(CaseScenario story) {
     return story.assessment().reviews().get(0).ended();
   }
@@ -69,7 +54,7 @@ class NoRemainingWorkTest {
   @Nested
   class A_review {
     private final CaseScenario first =
-        of(simple("a"), simple("b"), monthly())
+        CaseScenario.referredWith(simple("a"), simple("b"), monthly())
             .on("Tue 3 Mar 2026 9:00")
             .by(PeopleFixtures.MANAGER)
             .does(done("b"));
@@ -108,17 +93,7 @@ class NoRemainingWorkTest {
   @Nested
   class A_duty_of_a_vacant_post {
     private Assessment without(PersonId gone) {
-      CaseFile all = CaseScenario.referred().caseFile();
-      Appointments left =
-          new Appointments(
-              new ArrayList<>(
-                  all.appointments().all().stream()
-                      .filter(a -> !a.person().equals(gone))
-                      .toList()));
-      return Engine.assess(
-          new CaseFile(all.subject(), all.journal(), all.frameworks(), all.calendar(), left),
-          at(BEGINS).instant(),
-          at(BEGINS).instant());
+      return CaseScenario.referred().without(gone).assessment();
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.domain.body.BodyFixture;
+import org.candour.domain.body.Body;
 import org.candour.domain.body.ChairNotSet;
 import org.candour.domain.body.Eligibility;
 import org.candour.domain.body.Exclusion;
@@ -85,13 +85,15 @@ public final class NominatedGroupFixture {
             List.of());
     Eligibility clinician = new Eligibility(List.of(), List.of(), List.of("director"));
     return ConstitutionFixture.of(
-        BodyFixture.of(
+        new Body(
             "group",
             "Members' Group",
             List.of(),
             List.of(seat("lay", "Lay member", lay), seat("clinician", "Clinician", clinician)),
             new ChairNotSet(),
-            new Citation("Northshire handbook", "page 3")),
+            new Citation("Northshire handbook", "page 3"),
+            Optional.empty(),
+            Eligibility.unrestricted()),
         Optional.empty(),
         QuorumNotSet.silent(),
         Optional.empty(),

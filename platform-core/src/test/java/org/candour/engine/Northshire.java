@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.function.Function;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Body;
-import org.candour.domain.body.BodyFixture;
 import org.candour.domain.body.ChairByCase;
 import org.candour.domain.body.ChairNotSet;
 import org.candour.domain.body.ChairPost;
 import org.candour.domain.body.ChairRule;
+import org.candour.domain.body.Eligibility;
 import org.candour.domain.body.Post;
 import org.candour.domain.body.Seat;
 import org.candour.domain.body.SeatFixture;
@@ -31,24 +31,23 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.ConstitutionFixture;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.framework.FrameworkFixture;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.framework.OldestReader;
 import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.EscalationLevelFixture;
 import org.candour.domain.pathway.EscalationPath;
-import org.candour.domain.pathway.EscalationPathFixture;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.NoResponseRule;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ReminderSchedule;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ReviewTypeFixture;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
-import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.quorum.EachOf;
 import org.candour.domain.quorum.QuorumNotSet;
 import org.candour.domain.quorum.QuorumParty;
@@ -93,8 +92,7 @@ public final class Northshire {
   private static final Criterion SCHOOL_AGE = yes("school-age", "the child was of school age");
   static final Criterion DIED = yes("died", "the child died");
 
-  public static final Framework FIRST =
-      version(1, day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10));
+  public static final Framework FIRST = first(PathwayFixtures.rapidReview(10));
 
   /** From June, agencies have 8 days instead of 10. */
   static final Framework SECOND = version(2, day("Mon 1 Jun 2026"), PathwayFixtures.rapidReview(8));
@@ -103,28 +101,26 @@ public final class Northshire {
 
   private Northshire() {}
 
+  /** The first version, with this variant of the rapid review. */
+  public static Framework first(ReviewType rapidReview) {
+    return version(1, day("Thu 1 Jan 2026"), rapidReview);
+  }
+
+  /** The first version, with a rapid review that has only these steps. */
+  public static Framework withSteps(Step... steps) {
+    return first(PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(steps)));
+  }
+
   /** The first version, with agency returns needing a manager's approval. */
   public static Framework withReturnApproval() {
-    ReviewType plain = PathwayFixtures.rapidReview(10);
-    List<Step> steps =
-        plain.steps().stream()
-            .map(step -> step.id().equals("returns") ? DutyBuilder.withManagerApproval(step) : step)
-            .toList();
-    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
+    return first(PathwayFixtures.changing("returns", DutyBuilder::withManagerApproval));
   }
 
   /** The first version, in which the scrutineer's silence counts as agreement. */
   public static Framework deemingAgreement() {
-    ReviewType plain = PathwayFixtures.rapidReview(10);
-    List<Step> steps =
-        plain.steps().stream()
-            .map(
-                step ->
-                    step.id().equals("scrutiny")
-                        ? DecisionFixtures.scrutiny(NoResponseRule.AGREES)
-                        : step)
-            .toList();
-    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
+    return first(
+        PathwayFixtures.changing(
+            "scrutiny", step -> DecisionFixtures.scrutiny(NoResponseRule.AGREES)));
   }
 
   /** The first version, with duties that booking the panel and sending its pack complete. */
@@ -155,47 +151,25 @@ public final class Northshire {
             case MINUTES -> "minuted";
             case HELD -> "met";
           };
+      List<PathwayQuestion> asked = kind == MeetingTask.Kind.PAPERS ? questions : List.of();
       steps.add(
-          new Step.Obligation(
-              id,
-              id,
-              request.rule(),
-              new StepGuard(Optional.empty(), List.of(new StepGuard.After("request", Set.of()))),
-              List.of(),
-              request.owner(),
-              kind == MeetingTask.Kind.PAPERS ? questions : List.of(),
-              new Step.Obligation.Responses(List.of(), Set.of(), false),
-              List.of(),
-              new Step.Obligation.Completion(
-                  false,
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.of(new MeetingTask(kind, "what-next")),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty()),
-              StepLabels.NONE));
+          new DutyBuilder(id, id, request.rule(), request.owner(), PathwayFixtures.after("request"))
+              .asking(asked.toArray(PathwayQuestion[]::new))
+              .doneBy(new MeetingTask(kind, "what-next"))
+              .step());
     }
-    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
+    return first(PathwayFixtures.with(plain, steps));
   }
 
   /** The first version, with a review step that notifies these recipients. */
   public static Framework notifying(String by, Owner... whom) {
-    ReviewType plain = PathwayFixtures.rapidReview(10);
-    List<Step> steps =
-        plain.steps().stream()
-            .map(step -> step.id().equals(by) ? DutyBuilder.notifying(step, whom) : step)
-            .toList();
-    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.with(plain, steps));
+    return first(PathwayFixtures.changing(by, step -> DutyBuilder.notifying(step, whom)));
   }
 
   /** The first version, with the director in the business unit and alone able to give more time. */
   public static Framework extendedByDirector() {
     return tagged(
-        version(1, day("Thu 1 Jan 2026"), PathwayFixtures.extendedByDirector()),
+        first(PathwayFixtures.extendedByDirector()),
         Map.of("manager", "business-unit", "director", "business-unit"));
   }
 
@@ -228,45 +202,48 @@ public final class Northshire {
 
   private static Framework version(
       int number, LocalDate from, ReviewType rapidReview, Rule chair, EscalationPath path) {
-    return FrameworkFixture.of(
-        new PartnershipId("northshire"),
-        "Northshire",
-        number,
-        from,
-        "",
-        CountingConvention.RECEIPT_IS_DAY_0,
-        Optional.empty(),
-        "england-and-wales",
-        Map.of(),
-        byId(agencies(), Agency::id),
-        byId(posts(), Post::id),
-        byId(List.of(panel(chair), forum(), executive(), board()), c -> c.body().id()),
-        byId(facts(), Field::id),
-        byId(List.of(rapidReview, PathwayFixtures.forumReview()), ReviewType::id),
-        Map.of("up", path),
-        Map.of());
+    return new Framework(
+        new Framework.Edition(
+            new PartnershipId("northshire"),
+            "Northshire",
+            number,
+            from,
+            "",
+            OldestReader.RELEASE_1_0),
+        new Framework.DayCounting(
+            CountingConvention.RECEIPT_IS_DAY_0, Optional.empty(), "england-and-wales"),
+        new Framework.Glossary(Map.of(), Map.of()),
+        new Framework.Structure(
+            byId(agencies(), Agency::id),
+            byId(posts(), Post::id),
+            byId(List.of(panel(chair), forum(), executive(), board()), c -> c.body().id()),
+            Map.of()),
+        new Framework.Procedures(
+            byId(facts(), Field::id),
+            byId(List.of(rapidReview, PathwayFixtures.forumReview()), ReviewType::id),
+            Optional.empty(),
+            Map.of("up", path),
+            Map.of()),
+        new Framework.Rulebook(Map.of(), List.of(), Map.of(), Map.of()),
+        new Framework.Administration(
+            CaseAccessRules.notSet(),
+            Set.of(),
+            ReminderSchedule.defaults(),
+            RetentionRules.notSet(),
+            LearningRules.DEFAULT));
   }
 
   /** A version with the bank holidays of another region. */
   public static Framework inRegion(String region, int version, LocalDate from) {
     Framework plain = version(version, from, PathwayFixtures.rapidReview(10));
-    return FrameworkFixture.of(
-        plain.partnership(),
-        plain.name(),
-        plain.version(),
-        plain.inForceFrom(),
-        plain.changes(),
-        plain.counting(),
-        plain.assumedCounting(),
-        region,
-        plain.localTerms(),
-        plain.agencies(),
-        plain.posts(),
-        plain.bodies(),
-        plain.facts(),
-        plain.reviews(),
-        plain.escalationPaths(),
-        plain.rules());
+    return new Framework(
+        plain.edition(),
+        new Framework.DayCounting(plain.counting(), plain.assumedCounting(), region),
+        plain.glossary(),
+        plain.structure(),
+        plain.procedures(),
+        plain.rulebook(),
+        plain.administration());
   }
 
   /** Copies the framework with these case-level duties. */
@@ -365,7 +342,7 @@ public final class Northshire {
 
   /** The first version with these access rules and papers. */
   public static Framework having(CaseAccessRules access, Map<String, Paper> papers) {
-    Framework plain = version(1, TestDates.day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10));
+    Framework plain = first(PathwayFixtures.rapidReview(10));
     return having(plain, plain.posts(), plain.bodies(), access, papers);
   }
 
@@ -546,8 +523,15 @@ public final class Northshire {
   }
 
   private static Body body(String id, String name, List<Seat> seats, ChairRule chair) {
-    return BodyFixture.of(
-        id, name, List.of(), seats, chair, new Citation("Northshire handbook", "page 2"));
+    return new Body(
+        id,
+        name,
+        List.of(),
+        seats,
+        chair,
+        new Citation("Northshire handbook", "page 2"),
+        Optional.empty(),
+        Eligibility.unrestricted());
   }
 
   private static Seat seat(String agency, String post, Optional<Criterion> when, boolean deputy) {
@@ -579,7 +563,7 @@ public final class Northshire {
 
   /** The Chief Constable settles a disagreement if the child died; otherwise the executive does. */
   private static EscalationPath escalationPath() {
-    return EscalationPathFixture.of(
+    return new EscalationPath(
         "up",
         "Where a disagreement goes",
         DISPUTE,
@@ -587,6 +571,7 @@ public final class Northshire {
             EscalationLevelFixture.of(
                 Optional.of(DIED), new Owner.HolderOf("commissioner", "the Chief Constable")),
             EscalationLevelFixture.of(
-                Optional.empty(), new Owner.HolderOf("chief", "the Chief Executive"))));
+                Optional.empty(), new Owner.HolderOf("chief", "the Chief Executive"))),
+        List.of());
   }
 }

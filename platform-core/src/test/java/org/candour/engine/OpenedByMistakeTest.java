@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.fact;
 import static org.candour.engine.CaseScenario.yes;
 import static org.candour.engine.TestDates.at;
@@ -78,24 +79,21 @@ class OpenedByMistakeTest {
 
     @Test
     void by_the_business_unit_alone() {
-      assertEquals(
-          List.of("Only the business unit can close a case that was opened by mistake."),
-          CaseScenario.messages(
-              story.by(PeopleFixtures.OFFICER).isRefused(mistake(Optional.empty()))));
+      assertMessages(
+          story.by(PeopleFixtures.OFFICER).isRefused(mistake(Optional.empty())),
+          "Only the business unit can close a case that was opened by mistake.");
     }
 
     @Test
     void now_with_a_reason_and_beside_another_case() {
-      assertEquals(
-          List.of(
-              "Closing a case that was opened by mistake cannot be backdated.",
-              "Enter how the case was opened by mistake.",
-              "That is the reference of this case."),
-          CaseScenario.messages(
-              story
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefusedToReport(
-                      on("Mon 2 Mar 2026"), new CaseSetAside(Optional.of("NS-1"), Map.of()))));
+      assertMessages(
+          story
+              .by(PeopleFixtures.MANAGER)
+              .isRefusedToReport(
+                  on("Mon 2 Mar 2026"), new CaseSetAside(Optional.of("NS-1"), Map.of())),
+          "Closing a case that was opened by mistake cannot be backdated.",
+          "Enter how the case was opened by mistake.",
+          "That is the reference of this case.");
     }
 
     @Test
@@ -103,11 +101,10 @@ class OpenedByMistakeTest {
       CaseScenario decided = CaseScenario.referred().decided("review").on("Thu 12 Mar 2026 9:00");
       List<Reason> refused =
           decided.by(PeopleFixtures.MANAGER).isRefused(mistake(Optional.empty()));
-      assertEquals(
-          List.of(
-              "“What happens next” was decided in this case on 11 March 2026 at 2pm:"
-                  + " “review”. Other people may be relying on that decision."),
-          CaseScenario.messages(refused));
+      assertMessages(
+          refused,
+          "“What happens next” was decided in this case on 11 March 2026 at 2pm:"
+              + " “review”. Other people may be relying on that decision.");
       CaseScenario all =
           decided
               .because("The decision was recorded in the other case too.")

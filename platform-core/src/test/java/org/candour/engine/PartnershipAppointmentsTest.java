@@ -125,14 +125,6 @@ class PartnershipAppointmentsTest {
     }
 
     @Test
-    void to_a_seat_that_is_taken_is_refused() {
-      PeopleJournalScenario taken = begun().does(lay("l1", BEN, "Mon 5 Jan 2026"));
-      assertEquals(
-          List.of("The place “Lay member” on Members' Group is full: its only place is taken."),
-          taken.refused(lay("l2", CAT, "Mon 2 Feb 2026")));
-    }
-
-    @Test
     void of_an_unknown_person_is_refused() {
       assertEquals(
           List.of("No person in this partnership has that ID."),

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
-import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.form.Replacement;
 import org.candour.domain.pathway.DeadlineAnchor;
-import org.candour.domain.pathway.ObligationFixture;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ReviewTypeFixture;
@@ -89,18 +89,14 @@ public final class PathwayFixtures {
 
   /** The same, with these columns after the date and event. */
   public static ReviewType withChronologyColumns(Map<String, String> columns) {
-    ReviewType plain = rapidReview(10);
+
     Step returns =
         returns(
             10,
             may(NOTE),
             may(RuleFixtures.personal("intelligence", "Intelligence", FieldKind.NARRATIVE)),
             may(Chronology.field("events", "Events", Optional.empty(), Optional.empty(), columns)));
-    return with(
-        plain,
-        plain.steps().stream()
-            .map(step -> step.id().equals(returns.id()) ? returns : step)
-            .toList());
+    return changing("returns", plain -> returns);
   }
 
   /** The same, with a duty that leaves the referral's question to the report. */
@@ -118,7 +114,7 @@ public final class PathwayFixtures {
 
   /** A rapid review whose returns need a note and, if asked for, a manager's approval. */
   public static ReviewType withCompulsoryNote(boolean approval) {
-    ReviewType plain = rapidReview(10);
+
     Step returns =
         returns(
             10,
@@ -130,23 +126,31 @@ public final class PathwayFixtures {
                 Set.of()),
             may(RuleFixtures.personal("intelligence", "Intelligence", FieldKind.NARRATIVE)));
     Step chosen = approval ? DutyBuilder.withManagerApproval(returns) : returns;
-    return with(
-        plain,
-        plain.steps().stream()
-            .map(step -> step.id().equals(returns.id()) ? chosen : step)
-            .toList());
+    return changing("returns", plain -> chosen);
   }
 
   /** A rapid review whose returns are management reviews. */
   public static ReviewType withDocumentReturns() {
-    ReviewType plain = rapidReview(10);
+
     Step returns =
         returns(10, may(RuleFixtures.personal("imr", "Management review", FieldKind.DOCUMENT)));
+    return changing("returns", plain -> returns);
+  }
+
+  /** The rapid review, with one of its steps changed. */
+  static ReviewType changing(String id, UnaryOperator<Step> change) {
+    ReviewType plain = rapidReview(10);
     return with(
         plain,
         plain.steps().stream()
-            .map(step -> step.id().equals(returns.id()) ? returns : step)
+            .map(step -> step.id().equals(id) ? change.apply(step) : step)
             .toList());
+  }
+
+  /** The rapid review, with these steps after its own. */
+  static ReviewType adding(Step... more) {
+    ReviewType plain = rapidReview(10);
+    return with(plain, Stream.concat(plain.steps().stream(), Stream.of(more)).toList());
   }
 
   /** Copies the review type with different steps. */
@@ -201,15 +205,13 @@ public final class PathwayFixtures {
 
   /** The rapid review, with more time for returns given only by the director. */
   static ReviewType extendedByDirector() {
-    ReviewType plain = rapidReview(10);
+
     Step returns =
         returns(
             10,
             new TimeLimit.Extension(
                 rule("NS-H-04", "The director may give more time."), List.of(DIRECTOR)));
-    return with(
-        plain,
-        plain.steps().stream().map(step -> step.id().equals("returns") ? returns : step).toList());
+    return changing("returns", plain -> returns);
   }
 
   private static Step returns(int days, PathwayQuestion... questions) {
@@ -284,17 +286,8 @@ public final class PathwayFixtures {
   /** All health staff must keep the records; the rule only warns. */
   private static Step records() {
     Rule warns = rule("NS-K-09", "Health secures its records first.", Enforcement.WARN);
-    StepGuard guard = after("notice");
-    return ObligationFixture.of(
-        "records",
-        "Secure the records",
-        warns,
-        guard,
-        List.of(),
-        new Owner.AgencyTagged("health", "health"),
-        List.<PathwayQuestion>of(),
-        List.<Option>of(),
-        List.of());
+    Owner health = new Owner.AgencyTagged("health", "health");
+    return new DutyBuilder("records", "Secure the records", warns, health, after("notice")).step();
   }
 
   static ReviewType forumReview() {
@@ -354,16 +347,6 @@ public final class PathwayFixtures {
 
   public static DutyBuilder duty(
       String id, String name, String rule, Owner owner, StepGuard guard) {
-    return new DutyBuilder(
-        ObligationFixture.of(
-            id,
-            name,
-            rule(rule, name + "."),
-            guard,
-            List.of(),
-            owner,
-            List.of(),
-            List.of(),
-            List.of()));
+    return new DutyBuilder(id, name, rule(rule, name + "."), owner, guard);
   }
 }

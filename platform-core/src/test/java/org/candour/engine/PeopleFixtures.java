@@ -61,7 +61,7 @@ public final class PeopleFixtures {
 
   private PeopleFixtures() {}
 
-  private static Appointment appointment(PersonId person, String agency, Holding holding) {
+  static Appointment appointment(PersonId person, String agency, Holding holding) {
     return new Appointment(person, agency, holding, day("Mon 1 Jan 2024"), Optional.empty());
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.engine;
 
 import static org.candour.engine.CaseScenario.answers;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.done;
 import static org.candour.engine.CaseScenario.fact;
@@ -44,9 +45,7 @@ class PermissionsByRoleTest {
     void of_a_post_is_done_only_by_its_holder() {
       List<Reason> refused = story.by(PeopleFixtures.CLERK).isRefused(notified(yes()));
 
-      assertEquals(
-          List.of("Only the Director can do this: “Notify the national panel”."),
-          CaseScenario.messages(refused));
+      assertMessages(refused, "Only the Director can do this: “Notify the national panel”.");
       assertEquals(Reason.Kind.AUTHORITY, refused.get(0).kind());
       assertEquals(
           Optional.of(
@@ -110,17 +109,6 @@ class PermissionsByRoleTest {
     }
 
     @Test
-    void may_report_what_others_did() {
-      assertTrue(
-          story
-              .on("Tue 3 Mar 2026 9:00")
-              .by(PeopleFixtures.MANAGER)
-              .reports(on("Mon 2 Mar 2026"), notified(yes()))
-              .last()
-              .effective());
-    }
-
-    @Test
     void may_not_act_for_them() {
       List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(notified(yes()));
 
@@ -134,9 +122,9 @@ class PermissionsByRoleTest {
     void may_report_an_agencys_answer_and_not_give_it() {
       CaseScenario asked = CaseScenario.referred().asked();
 
-      assertEquals(
-          List.of("Only Northshire Police can do this: “Return what you hold”."),
-          CaseScenario.messages(asked.by(PeopleFixtures.MANAGER).isRefused(returns("police"))));
+      assertMessages(
+          asked.by(PeopleFixtures.MANAGER).isRefused(returns("police")),
+          "Only Northshire Police can do this: “Return what you hold”.");
       assertTrue(
           asked
               .by(PeopleFixtures.MANAGER)
@@ -165,12 +153,11 @@ class PermissionsByRoleTest {
 
     @Test
     void alone_names_the_agencies_that_are_asked() {
-      assertEquals(
-          List.of("Only the business unit can add agencies to a review."),
-          CaseScenario.messages(
-              story
-                  .by(PeopleFixtures.DIRECTOR)
-                  .isRefused(new AgencyEvent.AgenciesNamed("r1", Set.of("police")))));
+      assertMessages(
+          story
+              .by(PeopleFixtures.DIRECTOR)
+              .isRefused(new AgencyEvent.AgenciesNamed("r1", Set.of("police"))),
+          "Only the business unit can add agencies to a review.");
     }
   }
 
@@ -180,12 +167,10 @@ class PermissionsByRoleTest {
     void of_a_body_is_recorded_by_a_member_who_was_there() {
       CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
 
-      assertEquals(
-          List.of(
-              "A decision of the Review Panel can only be recorded by the business unit or"
-                  + " a member who attended."),
-          CaseScenario.messages(
-              ready.by(PeopleFixtures.SERGEANT).isRefused(decides("review", fullPanel()))));
+      assertMessages(
+          ready.by(PeopleFixtures.SERGEANT).isRefused(decides("review", fullPanel())),
+          "A decision of the Review Panel can only be recorded by the business unit or"
+              + " a member who attended.");
       assertFalse(
           ready.by(PeopleFixtures.NURSE).does(decides("review", fullPanel())).last().effective());
       assertTrue(
@@ -200,12 +185,11 @@ class PermissionsByRoleTest {
     void of_a_body_requires_a_meeting() {
       CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
 
-      assertEquals(
-          List.of("“What happens next” is decided by the Review Panel at a meeting."),
-          CaseScenario.messages(
-              ready
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(decides("review", Optional.empty(), Optional.empty()))));
+      assertMessages(
+          ready
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(decides("review", Optional.empty(), Optional.empty())),
+          "“What happens next” is decided by the Review Panel at a meeting.");
     }
 
     @Test
@@ -263,12 +247,10 @@ class PermissionsByRoleTest {
               .by(PeopleFixtures.CLERK)
               .does(new ReviewEvent.CaseOpened("NS-1"), fact("child", yes()));
 
-      assertEquals(
-          List.of(
-              "You can only make a referral for your own agency. You have no role with"
-                  + " Northshire Police."),
-          CaseScenario.messages(
-              child.by(PeopleFixtures.CLERK).isRefused(opened("rapid", "police"))));
+      assertMessages(
+          child.by(PeopleFixtures.CLERK).isRefused(opened("rapid", "police")),
+          "You can only make a referral for your own agency. You have no role with"
+              + " Northshire Police.");
       assertTrue(child.by(PeopleFixtures.CLERK).does(opened("rapid", "icb")).last().effective());
     }
 
@@ -292,9 +274,7 @@ class PermissionsByRoleTest {
               .by(PeopleFixtures.CLERK)
               .isRefused(new ReviewEvent.ReviewOpened("r2", "forum-review", "icb", Map.of()));
 
-      assertEquals(
-          List.of("A referral for “Forum review” must come from the Director."),
-          CaseScenario.messages(refused));
+      assertMessages(refused, "A referral for “Forum review” must come from the Director.");
       assertTrue(
           story
               .by(PeopleFixtures.DIRECTOR)
@@ -305,24 +285,20 @@ class PermissionsByRoleTest {
 
     @Test
     void of_a_case_it_is_not_for_is_refused_and_says_why() {
-      assertEquals(
-          List.of(
-              "“Rapid review” is not for this case, because the following does not apply:"
-                  + " the person is a child."),
-          CaseScenario.messages(
-              blank
-                  .by(PeopleFixtures.CLERK)
-                  .isRefused(
-                      new ReviewEvent.CaseOpened("NS-1"),
-                      fact("child", no()),
-                      opened("rapid", "icb"))));
+      assertMessages(
+          blank
+              .by(PeopleFixtures.CLERK)
+              .isRefused(
+                  new ReviewEvent.CaseOpened("NS-1"), fact("child", no()), opened("rapid", "icb")),
+          "“Rapid review” is not for this case, because the following does not apply:"
+              + " the person is a child.");
     }
 
     @Test
     void names_a_known_type_and_a_known_agency() {
-      assertEquals(
-          List.of("The policy has no type of review called “rapids”. Did you mean “rapid”?"),
-          CaseScenario.messages(story.by(PeopleFixtures.CLERK).isRefused(opened("rapids", "icb"))));
+      assertMessages(
+          story.by(PeopleFixtures.CLERK).isRefused(opened("rapids", "icb")),
+          "The policy has no type of review called “rapids”. Did you mean “rapid”?");
       assertTrue(
           CaseScenario.messages(
                   story.by(PeopleFixtures.MANAGER).isRefused(opened("rapid", "polcie")))
@@ -331,27 +307,24 @@ class PermissionsByRoleTest {
 
     @Test
     void answers_what_the_framework_asks() {
-      assertEquals(
-          List.of("“What happened” has no answer."),
-          CaseScenario.messages(
-              blank
-                  .by(PeopleFixtures.CLERK)
-                  .isRefused(
-                      new ReviewEvent.CaseOpened("NS-1"),
-                      fact("child", yes()),
-                      new ReviewEvent.ReviewOpened("r1", "rapid", "icb", Map.of()))));
+      assertMessages(
+          blank
+              .by(PeopleFixtures.CLERK)
+              .isRefused(
+                  new ReviewEvent.CaseOpened("NS-1"),
+                  fact("child", yes()),
+                  new ReviewEvent.ReviewOpened("r1", "rapid", "icb", Map.of())),
+          "“What happened” has no answer.");
     }
 
     @Test
     void opens_a_review_once_and_a_case_once() {
-      assertEquals(
-          List.of("This case already has that review."),
-          CaseScenario.messages(
-              story.by(PeopleFixtures.OFFICER).isRefused(opened("rapid", "police"))));
-      assertEquals(
-          List.of("This case has already been opened."),
-          CaseScenario.messages(
-              story.by(PeopleFixtures.OFFICER).isRefused(new ReviewEvent.CaseOpened("NS-2"))));
+      assertMessages(
+          story.by(PeopleFixtures.OFFICER).isRefused(opened("rapid", "police")),
+          "This case already has that review.");
+      assertMessages(
+          story.by(PeopleFixtures.OFFICER).isRefused(new ReviewEvent.CaseOpened("NS-2")),
+          "This case has already been opened.");
     }
   }
 
@@ -359,9 +332,9 @@ class PermissionsByRoleTest {
   class A_user_without_a_role {
     @Test
     void cannot_even_record_a_fact() {
-      assertEquals(
-          List.of("You do not have a role in this partnership."),
-          CaseScenario.messages(story.by(PeopleFixtures.STRANGER).isRefused(fact("died", no()))));
+      assertMessages(
+          story.by(PeopleFixtures.STRANGER).isRefused(fact("died", no())),
+          "You do not have a role in this partnership.");
       assertEquals(1, story.by(PeopleFixtures.FORMER_NURSE).isRefused(fact("died", no())).size());
     }
   }

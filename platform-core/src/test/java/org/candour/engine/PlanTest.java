@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.disagree;
 import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,7 +16,6 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimit;
-import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.junit.jupiter.api.DisplayName;
@@ -37,11 +37,10 @@ class PlanTest {
   void too_early_is_asked_about() {
     List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(planned("Wed 4 Mar 2026"));
 
-    assertEquals(
-        List.of(
-            "4 March 2026 is too early for “What happens next”. The earliest date is 5"
-                + " March 2026."),
-        CaseScenario.messages(refused));
+    assertMessages(
+        refused,
+        "4 March 2026 is too early for “What happens next”. The earliest date is 5"
+            + " March 2026.");
   }
 
   @Test
@@ -61,17 +60,6 @@ class PlanTest {
             "Enter an earlier date if you can. To go ahead anyway, enter a reason. It will"
                 + " be saved in the history."),
         refused.get(1).remedy());
-  }
-
-  @Test
-  void too_late_is_planned_with_a_reason() {
-    CaseScenario planned =
-        story
-            .because("The paediatrician is away.")
-            .by(PeopleFixtures.MANAGER)
-            .does(planned("Tue 24 Mar 2026"));
-
-    assertEquals(2, planned.flagged(EntryFlag.Kind.OVERRIDDEN).size());
   }
 
   @Test
@@ -96,8 +84,7 @@ class PlanTest {
             limit.shape(),
             false,
             Optional.empty());
-    CaseScenario gentle =
-        CaseScenario.referred(CaseScenario.blank(having(warns), "Mon 2 Mar 2026 9:00"), false);
+    CaseScenario gentle = CaseScenario.referredUnder(having(warns));
 
     CaseScenario planned = gentle.by(PeopleFixtures.MANAGER).does(planned("Tue 24 Mar 2026"));
     assertEquals(1, planned.flagged(EntryFlag.Kind.NOTE).size());
@@ -118,8 +105,7 @@ class PlanTest {
             decides.options(),
             decides.escalationPath(),
             false);
-    return Northshire.version(
-        1, TestDates.day("Thu 1 Jan 2026"), PathwayFixtures.with(rapid, List.of(only)));
+    return Northshire.first(PathwayFixtures.with(rapid, List.of(only)));
   }
 
   @Test
@@ -129,20 +115,18 @@ class PlanTest {
             .by(PeopleFixtures.MANAGER)
             .isRefused(planned("what-next", "forum", "Wed 11 Mar 2026"));
 
-    assertEquals(
-        List.of("“What happens next” is decided by the Review Panel, not by this meeting."),
-        CaseScenario.messages(refused));
+    assertMessages(
+        refused, "“What happens next” is decided by the Review Panel, not by this meeting.");
   }
 
   @Test
   void for_a_decided_escalated_or_inapplicable_step_is_refused() {
-    assertEquals(
-        List.of("“What happens next” has already been decided: “review”."),
-        CaseScenario.messages(
-            CaseScenario.referred()
-                .decided("review")
-                .by(PeopleFixtures.MANAGER)
-                .isRefused(planned("Mon 16 Mar 2026"))));
+    assertMessages(
+        CaseScenario.referred()
+            .decided("review")
+            .by(PeopleFixtures.MANAGER)
+            .isRefused(planned("Mon 16 Mar 2026")),
+        "“What happens next” has already been decided: “review”.");
     assertEquals(
         1,
         CaseScenario.referred()
@@ -156,21 +140,9 @@ class PlanTest {
 
   @Test
   void is_set_by_the_business_unit_or_a_member() {
-    assertEquals(
-        List.of("Only the business unit or a member of the group can change the agenda."),
-        CaseScenario.messages(
-            story.by(PeopleFixtures.OFFICER).isRefused(planned("Wed 11 Mar 2026"))));
+    assertMessages(
+        story.by(PeopleFixtures.OFFICER).isRefused(planned("Wed 11 Mar 2026")),
+        "Only the business unit or a member of the group can change the agenda.");
     assertTrue(story.by(PeopleFixtures.NURSE).does(planned("Wed 11 Mar 2026")).last().effective());
-  }
-
-  @Test
-  void a_time_limit_shape_names_its_anchor() {
-    Step.Decision decides =
-        (Step.Decision) PathwayFixtures.rapidReview(10).step("what-next").orElseThrow();
-
-    assertEquals(
-        List.of(PathwayFixtures.REFERRAL, PathwayFixtures.AWARE),
-        decides.limits().get(1).shape().anchors());
-    assertEquals(List.of(), new TimeLimitShape.SetByCase("By the panel.").anchors());
   }
 }

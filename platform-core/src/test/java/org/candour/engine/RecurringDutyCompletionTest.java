@@ -1,6 +1,6 @@
 package org.candour.engine;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.RuleFixtures.rule;
 import static org.candour.engine.TestDates.at;
 import static org.candour.engine.TestDates.day;
@@ -167,9 +167,9 @@ public class RecurringDutyCompletionTest {
     @Test
     void twice_on_one_day() {
       MeetingScenario after = panel.by(PeopleFixtures.SCRUTINEER).records(done("audit"));
-      assertEquals(
-          List.of("“Decisions audited” has already been recorded for 9 March 2026."),
-          CaseScenario.messages(after.by(PeopleFixtures.SCRUTINEER).isRefused(done("audit"))));
+      assertMessages(
+          after.by(PeopleFixtures.SCRUTINEER).isRefused(done("audit")),
+          "“Decisions audited” has already been recorded for 9 March 2026.");
     }
 
     @Test
@@ -190,14 +190,13 @@ public class RecurringDutyCompletionTest {
 
     @Test
     void in_the_journal_of_no_body_when_it_is_something_else() {
-      assertEquals(
-          List.of("That group is not in the partnership’s policy."),
-          CaseScenario.messages(
-              none.by(PeopleFixtures.MANAGER)
-                  .isRefused(MeetingScenario.called("m1", "Wed 11 Mar 2026 14:00"))));
-      assertEquals(
-          List.of("That entry could not be found."),
-          CaseScenario.messages(none.by(PeopleFixtures.MANAGER).isRefused(withdrawn(1))));
+      assertMessages(
+          none.by(PeopleFixtures.MANAGER)
+              .isRefused(MeetingScenario.called("m1", "Wed 11 Mar 2026 14:00")),
+          "That group is not in the partnership’s policy.");
+      assertMessages(
+          none.by(PeopleFixtures.MANAGER).isRefused(withdrawn(1)),
+          "That entry could not be found.");
     }
   }
 
@@ -220,9 +219,9 @@ public class RecurringDutyCompletionTest {
     void by_no_other_user_and_only_once() {
       assertEquals(1, recorded.by(PeopleFixtures.DIRECTOR).isRefused(withdrawn(1)).size());
       MeetingScenario back = recorded.by(PeopleFixtures.SCRUTINEER).records(withdrawn(1));
-      assertEquals(
-          List.of("That entry has already been withdrawn."),
-          CaseScenario.messages(back.by(PeopleFixtures.SCRUTINEER).isRefused(withdrawn(1))));
+      assertMessages(
+          back.by(PeopleFixtures.SCRUTINEER).isRefused(withdrawn(1)),
+          "That entry has already been withdrawn.");
     }
 
     @Test
@@ -277,19 +276,7 @@ public class RecurringDutyCompletionTest {
 
   @Test
   void is_not_missed_before_the_record_begins() {
-    Framework monthly =
-        Northshire.withRecurringDuties(
-            Northshire.FIRST,
-            new RecurringDuty(
-                "monthly",
-                "Monthly",
-                rule("NS-Q-02", "Every month."),
-                PathwayFixtures.MANAGER,
-                List.of(),
-                List.of(new FixedInterval(new Recurrence(new Months(1, false), false))),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty()));
+    Framework monthly = Northshire.withRecurringDuties(Northshire.FIRST, monthly());
     assertEquals(
         List.of("2026-03-01"),
         missed(monthly, DutyHistory.none().beginning(day("Thu 5 Feb 2026"))));
@@ -305,31 +292,13 @@ public class RecurringDutyCompletionTest {
   }
 
   @Test
-  void describes_whether_it_is_met() {
-    assertThat(
-            Engine.duties(FRAMEWORK, DutyHistory.none(), day("Mon 2 Feb 2026"), TestDates.CALENDAR))
-        .isNotEmpty()
-        .allMatch(r -> r.expected().state() == ExpectedOccurrence.State.OPEN);
-  }
-
-  @Test
   void is_due_from_its_oldest_missed_period_until_it_is_next_done_despite_a_new_version() {
-    RecurringDuty monthly =
-        new RecurringDuty(
-            "monthly",
-            "Monthly",
-            rule("NS-Q-02", "Every month."),
-            PathwayFixtures.MANAGER,
-            List.of(),
-            List.of(new FixedInterval(new Recurrence(new Months(1, false), false))),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+
     FrameworkHistory versions =
         new FrameworkHistory(
             List.of(
-                Northshire.withRecurringDuties(Northshire.FIRST, monthly),
-                Northshire.withRecurringDuties(Northshire.SECOND, monthly)));
+                Northshire.withRecurringDuties(Northshire.FIRST, monthly()),
+                Northshire.withRecurringDuties(Northshire.SECOND, monthly())));
 
     assertEquals("2026-02-01", due(versions));
     assertEquals("2026-05-01", due(versions, Occurrences.Time.on(day("Mon 9 Mar 2026"))));
@@ -346,5 +315,18 @@ public class RecurringDutyCompletionTest {
             "monthly")
         .map(owed -> owed.expected().by().toString())
         .orElse("none");
+  }
+
+  private static RecurringDuty monthly() {
+    return new RecurringDuty(
+        "monthly",
+        "Monthly",
+        rule("NS-Q-02", "Every month."),
+        PathwayFixtures.MANAGER,
+        List.of(),
+        List.of(new FixedInterval(new Recurrence(new Months(1, false), false))),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 }

@@ -3,7 +3,6 @@ package org.candour.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.PeopleFixtures.MANAGER;
 import static org.candour.engine.PeopleFixtures.SCRUTINEER;
-import static org.candour.engine.TestDates.day;
 
 import java.util.List;
 import java.util.Map;
@@ -80,9 +79,7 @@ class ScrutineerFindingsTest {
             Optional.empty(),
             Optional.of(audit),
             List.of());
-    CaseScenario blank =
-        CaseScenario.blank(
-            Northshire.version(1, day("Thu 1 Jan 2026"), type), "Mon 2 Mar 2026 9:00");
+    CaseScenario blank = CaseScenario.blank(Northshire.first(type), "Mon 2 Mar 2026 9:00");
     return blank
         .by(MANAGER)
         .does(new ReviewEvent.CaseOpened("AU-1"), CaseScenario.opened(type.id(), "council"));

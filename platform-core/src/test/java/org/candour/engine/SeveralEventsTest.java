@@ -21,33 +21,26 @@ class SeveralEventsTest {
       new DeadlineAnchor.StepMet("other", "the other was done");
 
   private final CaseScenario story =
-      CaseScenario.referred(
-          CaseScenario.blank(
-              TimeLimitFixtures.framework(
-                  PathwayFixtures.duty(
-                          "one", "One", "NS-D-01", PathwayFixtures.DIRECTOR, StepGuard.none())
-                      .step(),
-                  PathwayFixtures.duty(
-                          "other", "Other", "NS-D-02", PathwayFixtures.DIRECTOR, StepGuard.none())
-                      .step(),
-                  PathwayFixtures.duty(
-                          "then", "Then", "NS-D-03", PathwayFixtures.DIRECTOR, StepGuard.none())
-                      .by(
-                          TimeLimitFixtures.limit(
-                              "NS-H-50",
-                              new TimeLimitShape.Within(
-                                  new Days(7),
-                                  new DeadlineAnchor.FirstOf(
-                                      List.of(ONE, OTHER), "the first of them"))),
-                          TimeLimitFixtures.limit(
-                              "NS-H-51",
-                              new TimeLimitShape.Within(
-                                  new Days(7),
-                                  new DeadlineAnchor.LastOf(
-                                      List.of(ONE, OTHER), "the last of them"))))
-                      .step()),
-              "Mon 2 Mar 2026 9:00"),
-          false);
+      CaseScenario.referredWith(
+          PathwayFixtures.duty("one", "One", "NS-D-01", PathwayFixtures.DIRECTOR, StepGuard.none())
+              .step(),
+          PathwayFixtures.duty(
+                  "other", "Other", "NS-D-02", PathwayFixtures.DIRECTOR, StepGuard.none())
+              .step(),
+          PathwayFixtures.duty(
+                  "then", "Then", "NS-D-03", PathwayFixtures.DIRECTOR, StepGuard.none())
+              .by(
+                  TimeLimitFixtures.limit(
+                      "NS-H-50",
+                      new TimeLimitShape.Within(
+                          new Days(7),
+                          new DeadlineAnchor.FirstOf(List.of(ONE, OTHER), "the first of them"))),
+                  TimeLimitFixtures.limit(
+                      "NS-H-51",
+                      new TimeLimitShape.Within(
+                          new Days(7),
+                          new DeadlineAnchor.LastOf(List.of(ONE, OTHER), "the last of them"))))
+              .step());
 
   @Test
   void runs_from_the_first_to_happen_whichever_it_is() {

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.extended;
 import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -35,29 +36,21 @@ class TieredExtensionTest {
           Optional.empty());
 
   private final CaseScenario story =
-      CaseScenario.referred(
-          CaseScenario.blank(
-              TimeLimitFixtures.framework(
-                  PathwayFixtures.duty(
-                          "report",
-                          "Report in",
-                          "NS-D-01",
-                          PathwayFixtures.MANAGER,
-                          StepGuard.none())
-                      .by(
-                          new TimeLimit(
-                              RuleFixtures.rule("NS-H-40", "Within 7 days."),
-                              new TimeLimitShape.Within(new Days(7), PathwayFixtures.REFERRAL),
-                              false,
-                              Optional.of(DIRECTOR)),
-                          new TimeLimit(
-                              RuleFixtures.rule("NS-H-40", "Within 7 days."),
-                              new TimeLimitShape.Within(new Days(5), PathwayFixtures.REFERRAL),
-                              true,
-                              Optional.empty()))
-                      .step()),
-              "Mon 2 Mar 2026 9:00"),
-          false);
+      CaseScenario.referredWith(
+          PathwayFixtures.duty(
+                  "report", "Report in", "NS-D-01", PathwayFixtures.MANAGER, StepGuard.none())
+              .by(
+                  new TimeLimit(
+                      RuleFixtures.rule("NS-H-40", "Within 7 days."),
+                      new TimeLimitShape.Within(new Days(7), PathwayFixtures.REFERRAL),
+                      false,
+                      Optional.of(DIRECTOR)),
+                  new TimeLimit(
+                      RuleFixtures.rule("NS-H-40", "Within 7 days."),
+                      new TimeLimitShape.Within(new Days(5), PathwayFixtures.REFERRAL),
+                      true,
+                      Optional.empty()))
+              .step());
 
   @Test
   void the_first_may_give_up_to_its_ceiling_and_not_a_day_more() {
@@ -67,15 +60,13 @@ class TieredExtensionTest {
             .does(extended("report", "NS-H-40", "Mon 23 Mar 2026"))
             .last()
             .effective());
-    assertEquals(
-        List.of(
-            "This is a longer extension than you can give. Only the Independent Scrutineer"
-                + " can extend it that far. You can give 10 working days in total, until 23"
-                + " March 2026: it was originally due on 9 March 2026."),
-        CaseScenario.messages(
-            story
-                .by(PeopleFixtures.DIRECTOR)
-                .isRefused(extended("report", "NS-H-40", "Tue 24 Mar 2026"))));
+    assertMessages(
+        story
+            .by(PeopleFixtures.DIRECTOR)
+            .isRefused(extended("report", "NS-H-40", "Tue 24 Mar 2026")),
+        "This is a longer extension than you can give. Only the Independent Scrutineer"
+            + " can extend it that far. You can give 10 working days in total, until 23"
+            + " March 2026: it was originally due on 9 March 2026.");
   }
 
   @Test
@@ -99,15 +90,13 @@ class TieredExtensionTest {
 
   @Test
   void no_extension_is_allowed_beyond_the_last_ceiling() {
-    assertEquals(
-        List.of(
-            "“Report in” cannot be extended that far. The longest extension allowed is 20"
-                + " working days in total, until 8 April 2026: it was originally due on 9 March"
-                + " 2026."),
-        CaseScenario.messages(
-            story
-                .by(PeopleFixtures.SCRUTINEER)
-                .isRefused(extended("report", "NS-H-40", "Thu 9 Apr 2026"))));
+    assertMessages(
+        story
+            .by(PeopleFixtures.SCRUTINEER)
+            .isRefused(extended("report", "NS-H-40", "Thu 9 Apr 2026")),
+        "“Report in” cannot be extended that far. The longest extension allowed is 20"
+            + " working days in total, until 8 April 2026: it was originally due on 9 March"
+            + " 2026.");
   }
 
   @Test

@@ -6,8 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleSuite;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
@@ -74,14 +72,8 @@ public final class BundledFrameworks {
   /** Returns one version, which is parsed only once. */
   public static Framework framework(PartnershipId partnership, int version) {
     return PARSED.computeIfAbsent(
-        Map.entry(partnership, version), key -> parse(partnership, version));
-  }
-
-  private static Framework parse(PartnershipId partnership, int version) {
-    FrameworkReadResult reading = new FrameworkReader().read(text(partnership, version));
-    return reading
-        .framework()
-        .orElseThrow(() -> new IllegalStateException(partnership + ": " + errorText(reading)));
+        Map.entry(partnership, version),
+        key -> new FrameworkReader().read(text(partnership, version)).orThrow());
   }
 
   /** Returns the examples of the newest version. */
@@ -99,9 +91,7 @@ public final class BundledFrameworks {
     }
     FrameworkReadResult others =
         new FrameworkReader().examples(framework, beside.getBytes(StandardCharsets.UTF_8));
-    if (others.framework().isEmpty()) {
-      throw new IllegalStateException(partnership + "'s examples: " + errorText(others));
-    }
+    others.orThrow();
     return reading.examples().and(others.examples());
   }
 
@@ -119,11 +109,5 @@ public final class BundledFrameworks {
 
   private static BundledFolder folder(PartnershipId partnership) {
     return new BundledFolder(ROOT.path() + "/" + partnership.value());
-  }
-
-  private static String errorText(FrameworkReadResult reading) {
-    return reading.frameworkErrors().stream()
-        .map(FrameworkError::describe)
-        .collect(Collectors.joining("\n"));
   }
 }

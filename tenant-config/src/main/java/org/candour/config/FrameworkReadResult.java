@@ -2,6 +2,7 @@ package org.candour.config;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleSuite;
 import org.candour.domain.framework.Framework;
@@ -20,5 +21,14 @@ public record FrameworkReadResult(
   public FrameworkReadResult {
     frameworkErrors = List.copyOf(frameworkErrors);
     warnings = List.copyOf(warnings);
+  }
+
+  /** Returns the framework of a text that is expected to be valid, or throws with its errors. */
+  public Framework orThrow() {
+    if (framework.isEmpty()) {
+      throw new IllegalArgumentException(
+          frameworkErrors.stream().map(FrameworkError::describe).collect(Collectors.joining("\n")));
+    }
+    return framework.get();
   }
 }

@@ -151,7 +151,7 @@ public final class FrameworkReader {
   private static Validated validate(YamlTree tree, Structure structure, ErrorCollector errors) {
     Framework framework = structure.framework();
     if (errors.hasNoErrors()) {
-      SemanticChecks.all(framework).forEach(found -> add(found, tree, errors));
+      SemanticChecks.run(framework, tree, errors);
     }
     ExampleSuite examples =
         errors.hasNoErrors()
@@ -182,12 +182,5 @@ public final class FrameworkReader {
     Framework framework = YamlSection.read(tree.root(), errors, parser::framework);
     return new Structure(
         framework, parser.header(), errors, tree.estimatedBytes() / TREE_TO_FRAMEWORK_SIZE);
-  }
-
-  private static void add(SemanticChecks.Violation found, YamlTree tree, ErrorCollector errors) {
-    errors.add(
-        tree.location(found.paths().toArray(String[]::new)),
-        found.kind(),
-        found.arguments().toArray(String[]::new));
   }
 }

@@ -72,10 +72,7 @@ public record NormalisedDocument(String text, YamlTree tree) {
                 BoundedYamlParser.parsePublished(text)
                     .map(tree -> new NormalisedDocument(text, tree)))
         .filter(
-            document ->
-                SpellingNormaliser.published()
-                    .normalise(document.text(), document.tree())
-                    .isEmpty());
+            document -> SpellingNormaliser.normalise(document.text(), document.tree()).isEmpty());
   }
 
   private static Normalised normalise(byte[] saved) {
@@ -96,7 +93,7 @@ public record NormalisedDocument(String text, YamlTree tree) {
       Optional<String> better =
           times > MAX_FIXED_LINES || (long) times * text.length() > MAX_REPARSED_CHARACTERS
               ? Optional.empty()
-              : tree.map(t -> SpellingNormaliser.published().normalise(now, t))
+              : tree.map(t -> SpellingNormaliser.normalise(now, t))
                   .orElseGet(() -> fixSyntax(now, found, errors));
       if (better.isEmpty()) {
         errors.addAll(found);

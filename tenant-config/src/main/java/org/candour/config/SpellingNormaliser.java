@@ -32,28 +32,17 @@ final class SpellingNormaliser {
 
   private record Change(SourceLocation location, String was, String is) {}
 
-  /** A lazy holder, initialised when the first document is read. */
-  private static final class Published {
-    private static final SpellingNormaliser SCHEMA = new SpellingNormaliser(new SchemaSpellings());
-  }
+  private static final SchemaSpellings FORMS = new SchemaSpellings();
 
-  private final SchemaSpellings forms;
-
-  private SpellingNormaliser(SchemaSpellings forms) {
-    this.forms = forms;
-  }
-
-  static SpellingNormaliser published() {
-    return Published.SCHEMA;
-  }
+  private SpellingNormaliser() {}
 
   /** Returns the normalised text, or empty if nothing changes. */
-  Optional<String> normalise(String text, YamlTree tree) {
+  static Optional<String> normalise(String text, YamlTree tree) {
     List<Change> changes = new ArrayList<>();
     Set<String> names = new HashSet<>();
     Set<String> scalars = new HashSet<>();
-    collectNames(tree.root(), forms.root(), names, scalars);
-    collectChanges(tree.root(), forms.root(), new Names(names, scalars), changes);
+    collectNames(tree.root(), FORMS.root(), names, scalars);
+    collectChanges(tree.root(), FORMS.root(), new Names(names, scalars), changes);
     if (changes.isEmpty()) {
       return Optional.empty();
     }
@@ -76,7 +65,7 @@ final class SpellingNormaliser {
   }
 
   /** Collects the names declared in the document, in normalised spelling. */
-  private void collectNames(
+  private static void collectNames(
       YamlNode node, SchemaSpellings.Position form, Set<String> names, Set<String> scalars) {
     if (node instanceof YamlNode.Keys keys) {
       keys.entries()
@@ -86,12 +75,12 @@ final class SpellingNormaliser {
                 if (form.ids()) {
                   names.add(spelled);
                 }
-                forms
+                FORMS
                     .below(form, spelled)
                     .ifPresent(position -> collectNames(entry.value(), position, names, scalars));
               });
     } else if (node instanceof YamlNode.Items items) {
-      forms
+      FORMS
           .item(form)
           .ifPresent(
               position -> items.items().forEach(i -> collectNames(i, position, names, scalars)));
@@ -101,7 +90,7 @@ final class SpellingNormaliser {
     }
   }
 
-  private void collectChanges(
+  private static void collectChanges(
       YamlNode node, SchemaSpellings.Position form, Names names, List<Change> changes) {
     if (node instanceof YamlNode.Keys keys) {
       keys.entries()
@@ -111,7 +100,7 @@ final class SpellingNormaliser {
                 if (!spelled.equals(key)) {
                   changes.add(new Change(entry.key(), key, spelled));
                 }
-                forms
+                FORMS
                     .below(form, spelled)
                     .map(
                         position ->
@@ -119,7 +108,7 @@ final class SpellingNormaliser {
                     .ifPresent(position -> collectChanges(entry.value(), position, names, changes));
               });
     } else if (node instanceof YamlNode.Items items) {
-      forms
+      FORMS
           .item(form)
           .map(position -> position.within(form))
           .ifPresent(

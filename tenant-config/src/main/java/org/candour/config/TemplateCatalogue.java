@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.policytext.PolicyTemplate;
 import org.candour.application.common.policytext.TemplateParameters;
@@ -16,7 +15,6 @@ import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.edit.OriginMarker;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlLayout;
-import org.candour.config.error.FrameworkError;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
@@ -163,14 +161,6 @@ public final class TemplateCatalogue {
   }
 
   private static Framework read(String text) {
-    FrameworkReadResult reading = new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
-    return reading
-        .framework()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    reading.frameworkErrors().stream()
-                        .map(FrameworkError::describe)
-                        .collect(Collectors.joining("\n"))));
+    return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8)).orThrow();
   }
 }

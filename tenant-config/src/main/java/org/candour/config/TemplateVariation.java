@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.config.edit.BatchEditor;
 import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
@@ -48,7 +49,7 @@ final class TemplateVariation {
         varied.remove(section.key());
       }
     }
-    return YamlEdits.applyAll(layout, YamlEdits.between(root, varied));
+    return BatchEditor.apply(layout, YamlEdits.between(root, varied));
   }
 
   private Object vary(PolicyNode node) {

@@ -3,9 +3,6 @@ package org.candour.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
-import org.candour.config.calendar.BankHolidays;
-import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyMarkdownRenderer;
@@ -15,6 +12,10 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Case access rules in a framework")
 class AccessTest {
+  private static final String PEOPLE =
+      "people: { nora: { agency: force }, paul: { agency: force } }";
+  private static final String REFERRED =
+      "given: [{ at: 2026-06-01, by: council, refer: appraisal }";
   private static final String SAID =
       "access: { rule: NS-G-01, answered by: [director], for at most: 2 weeks, declare first: {"
           + " no-conflict: { name: I have no conflict, rule: NS-G-01 } } }\n";
@@ -24,28 +25,7 @@ class AccessTest {
   }
 
   private static void assertExamplePasses(String given, String then) {
-    SmallFramework whole =
-        new SmallFramework(
-            withAccess(SAID).text()
-                + """
-                examples:
-                  one:
-                    name: One
-                    review: appraisal
-                    facts: { harmed: yes, aware: 2026-05-29, place: here }
-                    people: { nora: { agency: force }, paul: { agency: force } }
-                """
-                + ("    given: [{ at: 2026-06-01, by: council, refer: appraisal }" + given + "]\n")
-                + ("    then: { " + then + " }\n"));
-    assertEquals(List.of(), whole.errors().stream().map(FrameworkError::describe).toList());
-    FrameworkReadResult reading = whole.read();
-    assertEquals(
-        List.of(),
-        reading
-            .examples()
-            .run(reading.framework().orElseThrow(), BankHolidays.of("england-and-wales"))
-            .get(0)
-            .differences());
+    withAccess(SAID).assertExamplePasses(PEOPLE, REFERRED + given + "]", "then: { " + then + " }");
   }
 
   @Nested
@@ -69,28 +49,12 @@ class AccessTest {
 
     @Test
     void for_no_longer_than_is_set() {
-      SmallFramework whole =
-          new SmallFramework(
-              withAccess(SAID).text()
-                  + """
-                  examples:
-                    one:
-                      name: One
-                      review: appraisal
-                      facts: { harmed: yes, aware: 2026-05-29, place: here }
-                      people: { nora: { agency: force } }
-                      given:
-                        - { at: 2026-06-01, by: council, refer: appraisal }
-                        - { at: 2026-06-02, access: asked, person: nora }
-                      rows:
-                        - { when: { access: given, person: nora, until: 2026-06-16 } }
-                        - { when: { access: given, person: nora, until: 2026-06-17 }, then: { refused: [NS-G-01] } }
-                  """);
-      FrameworkReadResult reading = whole.read();
-      reading
-          .examples()
-          .run(reading.framework().orElseThrow(), BankHolidays.of("england-and-wales"))
-          .forEach(result -> assertEquals(List.of(), result.differences()));
+      String asked = REFERRED + ", { at: 2026-06-02, access: asked, person: nora }]";
+      String until = "when: { access: given, person: nora, until: ";
+      withAccess(SAID).assertExamplePasses(PEOPLE, asked, until + "2026-06-16 }");
+      withAccess(SAID)
+          .assertExamplePasses(
+              PEOPLE, asked, until + "2026-06-17 }", "then: { refused: [NS-G-01] }");
     }
 
     @Test
@@ -130,9 +94,6 @@ class AccessTest {
   }
 
   private static Kind kind(String access) {
-    List<FrameworkError> all = withAccess(access).errors();
-    assertEquals(
-        1, all.size(), () -> all.stream().map(FrameworkError::describe).toList().toString());
-    return all.get(0).kind();
+    return withAccess(access).onlyErrorKind();
   }
 }

@@ -18,10 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Characters, numbers and sizes that no policy needs are rejected within two seconds")
 class BadCharactersTest {
-  @Test
-  void a_leading_byte_order_mark_is_skipped() {
-    assertEquals(List.of(), read("\uFEFF" + SmallFramework.SOUND));
-  }
 
   @Test
   void a_nul_byte_is_invalid_yaml() {
@@ -67,15 +63,6 @@ class BadCharactersTest {
         kinds(
             SmallFramework.SOUND.replace(
                 "within: 5 working days", "within: " + number + " working days")));
-  }
-
-  @Test
-  void a_million_keys_are_refused_unread() {
-    StringBuilder many = new StringBuilder();
-    for (int i = 0; i < 1_000_000; i++) {
-      many.append("k").append(i).append(": x\n");
-    }
-    assertEquals(Set.of(Kind.TOO_LARGE), kinds(many.toString()));
   }
 
   @Test

@@ -97,9 +97,6 @@ class CaseDutiesTest {
 
   @Nested
   class Is_invalid {
-    private Kind errorKind(SmallFramework small) {
-      return small.onlyErrorKind();
-    }
 
     @Test
     void when_a_step_of_a_review_has_the_same_id() {
@@ -120,32 +117,33 @@ class CaseDutiesTest {
     @Test
     void when_it_comes_after_a_step_of_a_review() {
       assertEquals(
-          Kind.DANGLING, errorKind(withCaseDuties(HEARD.replace("[told]", "[notify]"), TOLD)));
+          Kind.DANGLING, withCaseDuties(HEARD.replace("[told]", "[notify]"), TOLD).onlyErrorKind());
     }
 
     @Test
     void when_it_can_have_no_owner() {
       assertEquals(
           Kind.NOBODY_OWNS,
-          errorKind(
-              withCaseDuties("told: { duty: Told, who: each involved agency, rule: NS-A-01 }")));
+          withCaseDuties("told: { duty: Told, who: each involved agency, rule: NS-A-01 }")
+              .onlyErrorKind());
       assertEquals(
-          Kind.OWNER_NOT_SAID, errorKind(withCaseDuties("told: { duty: Told, rule: NS-A-01 }")));
+          Kind.OWNER_NOT_SAID,
+          withCaseDuties("told: { duty: Told, rule: NS-A-01 }").onlyErrorKind());
     }
 
     @Test
     void when_it_can_never_begin_or_is_for_no_case() {
       assertEquals(
           Kind.UNREACHABLE,
-          errorKind(withCaseDuties(TOLD.replace("rule:", "after: [told], rule:"))));
+          withCaseDuties(TOLD.replace("rule:", "after: [told], rule:")).onlyErrorKind());
       assertEquals(
           Kind.UNREACHABLE,
-          errorKind(
-              withCaseDuties(
+          withCaseDuties(
                   TOLD.replace(
                       "rule:",
                       "when: { all of: [{ fact: harmed }, { none of: [{ fact: harmed }] }] },"
-                          + " rule:"))));
+                          + " rule:"))
+              .onlyErrorKind());
     }
   }
 }

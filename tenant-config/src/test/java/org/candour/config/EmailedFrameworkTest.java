@@ -1,5 +1,6 @@
 package org.candour.config;
 
+import static org.candour.config.PolicyFixtures.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,10 +33,6 @@ class EmailedFrameworkTest {
             .map(line -> line.replaceAll("(.{1," + width + "})(?: +|$)", "$1\n").stripTrailing())
             .collect(Collectors.joining("\n"))
         + "\n";
-  }
-
-  private static FrameworkReadResult read(String text) {
-    return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static List<Kind> kinds(List<FrameworkError> errors) {

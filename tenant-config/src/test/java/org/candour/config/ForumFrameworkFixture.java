@@ -2,7 +2,6 @@ package org.candour.config;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.framework.Constitution;
@@ -132,7 +131,7 @@ record ForumFrameworkFixture(String text) {
   }
 
   FrameworkReadResult read() {
-    return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
+    return PolicyFixtures.read(text);
   }
 
   /** Returns the kind and location of every validation error. */

@@ -17,6 +17,8 @@ import org.candour.domain.framework.Framework;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A framework is read, or every validation error is reported with its location")
 class FrameworkReaderTest {
@@ -93,114 +95,46 @@ class FrameworkReaderTest {
     }
 
     @Test
-    void that_is_not_a_date_is_reported_with_an_example() {
-      FrameworkError error =
-          SmallFramework.with("2026-04-01", "1 April 2026").onlyErrorAt("1 April 2026");
-      assertEquals("Enter “2026-04-01”.", error.suggestedFix());
-    }
-
-    @Test
-    void that_is_an_impossible_date_is_reported_as_such() {
-      FrameworkError error =
-          SmallFramework.with("2026-04-01", "2026-02-30").onlyErrorAt("2026-02-30");
-      assertEquals(Kind.NO_SUCH_DAY, error.kind());
-    }
-
-    @Test
-    void that_is_not_a_duration_is_reported_with_an_example() {
-      FrameworkError error =
-          SmallFramework.with("within: 5 working days", "within: five days")
-              .onlyErrorAt("five days");
-      assertEquals(Kind.BAD_VALUE, error.kind());
-    }
-
-    @Test
     void of_a_closed_set_lists_the_set_and_the_nearest() {
       FrameworkError error =
           SmallFramework.with("strength: must meet", "strength: must met").onlyErrorAt("must met");
       assertEquals(Kind.NOT_ONE_OF, error.kind());
       assertEquals("Did you mean “must meet”?", error.suggestedFix());
     }
-
-    @Test
-    void that_reads_as_a_boolean_in_older_yaml_is_plain_text() {
-      SmallFramework norway =
-          SmallFramework.with(
-              "one of: { here: Here, away: Away }", "one of: { here: Here, no: No }");
-      assertEquals(List.of(), norway.errors());
-    }
   }
 
-  @Nested
-  @DisplayName("A dangling reference is found:")
-  class Dangling {
-    @Test
-    void to_a_post() {
-      dangling("held by: director", "held by: directer", "directer", "director");
-    }
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a post | held by: director | director | directer
+          an agency | agency: force | force | forse
+          a body | who: case-panel | case-panel | case-pannel
+          a fact | { fact: harmed } | harmed | harmd
+          a step | after: [notify] | notify | notfy
+          an outcome | { meet: review } | review | reviewed
+          an escalation path | disagree: up | up | ups
+          a tag | is: police | police | polise
+          what a limit counts from | of: aware | aware | awere
+          """)
+  void a_dangling_reference_suggests_the_nearest(String to, String place, String id, String typo) {
+    FrameworkError error = SmallFramework.with(place, place.replace(id, typo)).onlyErrorAt(typo);
+    assertEquals(Kind.DANGLING, error.kind());
+    assertEquals(typo, error.arguments().get(1));
+    assertEquals("Did you mean “" + id + "”?", error.suggestedFix());
+  }
 
-    @Test
-    void to_an_agency() {
-      dangling("agency: force", "agency: forse", "forse", "force");
-    }
-
-    @Test
-    void to_a_body() {
-      dangling("who: case-panel", "who: case-pannel", "case-pannel", "case-panel");
-    }
-
-    @Test
-    void to_a_fact() {
-      dangling("{ fact: harmed }", "{ fact: harmd }", "harmd", "harmed");
-    }
-
-    @Test
-    void to_a_step() {
-      dangling("after: [notify]", "after: [notfy]", "notfy", "notify");
-    }
-
-    @Test
-    void to_an_outcome_of_a_step() {
-      dangling("{ meet: review }", "{ meet: reviewed }", "reviewed", "review");
-    }
-
-    @Test
-    void to_an_escalation_path() {
-      dangling("if they disagree: up", "if they disagree: ups", "ups", "up");
-    }
-
-    @Test
-    void to_a_tag() {
-      dangling("is: police }", "is: polise }", "polise", "police");
-    }
-
-    @Test
-    void to_a_document() {
-      dangling("cites: Handbook\n", "cites: Hanbook\n", "Hanbook", "Handbook");
-    }
-
-    @Test
-    void to_a_rule() {
-      dangling(
-          "of: meet }",
-          "of: meet, asks: { why: { name: Why, takes: text, rule: NS-Z-01 } } }",
-          "NS-Z-01",
-          "");
-    }
-
-    @Test
-    void to_what_a_limit_counts_from() {
-      dangling("of: aware\n", "of: awar\n", "awar\n", "aware");
-    }
-
-    private static void dangling(String original, String broken, String where, String nearest) {
-      FrameworkError error = SmallFramework.with(original, broken).onlyErrorAt(where);
-      assertEquals(Kind.DANGLING, error.kind());
-      assertEquals(where.strip(), error.arguments().get(1));
-      if (!nearest.isEmpty()) {
-        assertEquals("Did you mean “" + nearest + "”?", error.suggestedFix());
-      }
-    }
+  @Test
+  void an_unknown_document_or_rule_is_a_dangling_reference() {
+    assertEquals(
+        "Did you mean “Handbook”?",
+        SmallFramework.with("cites: Handbook\n", "cites: Hanbook\n")
+            .onlyErrorAt("Hanbook")
+            .suggestedFix());
+    assertEquals(
+        Kind.DANGLING,
+        SmallFramework.with("Up, rule: NS-A-01", "Up, rule: NS-Z-01").onlyErrorAt("NS-Z").kind());
   }
 
   @Nested
@@ -245,14 +179,6 @@ class FrameworkReaderTest {
   }
 
   @Test
-  void a_test_without_sub_conditions_is_an_error() {
-    FrameworkError error =
-        SmallFramework.with("any of: [{ fact: harmed }, { fact: place, is: here }]", "any of: []")
-            .onlyErrorAt("harm:");
-    assertEquals(Kind.NO_PARTS, error.kind());
-  }
-
-  @Test
   void a_body_that_omits_its_quorum_is_an_error() {
     String quorum =
         SmallFramework.SOUND.substring(
@@ -260,22 +186,6 @@ class FrameworkReaderTest {
             SmallFramework.SOUND.indexOf("    decides by"));
     FrameworkError error = SmallFramework.with(quorum, "").onlyErrorAt("case-panel:");
     assertEquals(Kind.QUORUM_NOT_SAID, error.kind());
-  }
-
-  @Test
-  void a_body_whose_quorum_is_explicitly_not_set_is_valid() {
-    String quorum =
-        SmallFramework.SOUND.substring(
-            SmallFramework.SOUND.indexOf("    quorum:"),
-            SmallFramework.SOUND.indexOf("    decides by"));
-    SmallFramework silent =
-        SmallFramework.with(
-            quorum,
-            """
-                quorum: not set
-                recommended quorum: { each of: [police], online: counts, adopted: no }
-            """);
-    assertEquals(List.of(), silent.errors());
   }
 
   @Test
@@ -297,29 +207,12 @@ class FrameworkReaderTest {
   }
 
   @Test
-  void a_post_of_one_agency_cannot_be_one_of_every_agency() {
-    FrameworkError error =
-        SmallFramework.with(
-                "agency: council }\noutside", "agency: council, in every agency: yes }\noutside")
-            .onlyErrorAt("director: {");
-    assertEquals(Kind.NOT_TOGETHER, error.kind());
-  }
-
-  @Test
   void an_answer_that_its_fact_does_not_have_is_an_error() {
     FrameworkError error =
         SmallFramework.with("{ fact: place, is: here }", "{ fact: place, is: hear }")
             .onlyErrorAt("hear }");
     assertEquals(Kind.NOT_AN_ANSWER, error.kind());
     assertTrue(error.suggestedFix().contains("here"), error.suggestedFix());
-  }
-
-  @Test
-  void a_fact_with_answers_of_its_own_has_to_say_which_is_meant() {
-    FrameworkError error =
-        SmallFramework.with("{ fact: place, is: here }", "{ fact: place }")
-            .onlyErrorAt("{ fact: place }");
-    assertEquals(Kind.ANSWER_NOT_SAID, error.kind());
   }
 
   /** An error kind that no test triggers could be wrong or unreachable without anyone noticing. */

@@ -37,10 +37,6 @@ class MeetingProgrammeTest {
     assertEquals(List.of(), runExample(small, given, then).differences());
   }
 
-  private static Kind errorKind(SmallFramework small) {
-    return small.onlyErrorKind();
-  }
-
   @Nested
   class Says {
     @Test
@@ -102,27 +98,26 @@ class MeetingProgrammeTest {
   class Is_invalid {
     @Test
     void when_it_names_a_review_an_occasion_or_a_step_that_is_not_there() {
-      assertEquals(Kind.DANGLING, errorKind(panel("every: month, while live: apraisal")));
-      assertEquals(Kind.DANGLING, errorKind(panel("within: 14 days, after: told")));
+      assertEquals(Kind.DANGLING, panel("every: month, while live: apraisal").onlyErrorKind());
+      assertEquals(Kind.DANGLING, panel("within: 14 days, after: told").onlyErrorKind());
       assertEquals(
           Kind.DANGLING,
-          errorKind(
-              occasions(
-                  panel("in: May"), "  told: { name: told, review: appraisal, step: no }\n")));
+          occasions(panel("in: May"), "  told: { name: told, review: appraisal, step: no }\n")
+              .onlyErrorKind());
     }
 
     @Test
     void when_a_month_period_or_count_is_malformed() {
-      assertEquals(Kind.NOT_ONE_OF, errorKind(panel("in: [Mai]")));
-      assertEquals(Kind.NO_PARTS, errorKind(panel("in: []")));
-      assertEquals(Kind.NOT_ONE_OF, errorKind(panel("at least: 2, in each: 5 months")));
-      assertEquals(Kind.BAD_VALUE, errorKind(panel("at least: none, in each: year")));
+      assertEquals(Kind.NOT_ONE_OF, panel("in: [Mai]").onlyErrorKind());
+      assertEquals(Kind.NO_PARTS, panel("in: []").onlyErrorKind());
+      assertEquals(Kind.NOT_ONE_OF, panel("at least: 2, in each: 5 months").onlyErrorKind());
+      assertEquals(Kind.BAD_VALUE, panel("at least: none, in each: year").onlyErrorKind());
     }
 
     @Test
     void when_its_start_date_is_malformed() {
-      assertEquals(Kind.NO_SUCH_DAY, errorKind(panel("in: May, since: 2026-02-30")));
-      assertEquals(Kind.NO_SUCH_DAY, errorKind(panel("in: May, since: 0001-01-01")));
+      assertEquals(Kind.NO_SUCH_DAY, panel("in: May, since: 2026-02-30").onlyErrorKind());
+      assertEquals(Kind.NO_SUCH_DAY, panel("in: May, since: 0001-01-01").onlyErrorKind());
     }
   }
 }

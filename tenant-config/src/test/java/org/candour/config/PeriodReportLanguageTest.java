@@ -2,26 +2,13 @@ package org.candour.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PeriodReportLanguageTest {
 
-  private static final String TEMPLATE = template();
-
-  private static String template() {
-    try (InputStream in =
-        BundledFrameworks.class.getResourceAsStream(
-            "/templates/children-and-adults/framework.yaml")) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
+  private static final String TEMPLATE =
+      PolicyFixtures.resource("/templates/children-and-adults/framework.yaml");
 
   @ParameterizedTest
   @CsvSource(
@@ -36,7 +23,7 @@ class PeriodReportLanguageTest {
   void refuses(String original, String changed, String message) {
     String text = TEMPLATE.replace(original, changed);
 
-    assertThat(new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8)).frameworkErrors())
+    assertThat(PolicyFixtures.read(text).frameworkErrors())
         .anyMatch(error -> error.message().contains(message));
   }
 }

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.config.edit.BatchEditor;
 import org.candour.config.edit.ExampleRemoval;
 import org.candour.config.edit.YamlEdit;
-import org.candour.config.edit.YamlEdits;
+import org.candour.config.edit.YamlLayout;
+import org.candour.domain.framework.Framework;
 
 /** The bundled policies and templates, as the texts that a draft starts from. */
 public final class PolicyFixtures {
@@ -24,7 +26,28 @@ public final class PolicyFixtures {
           "scrutiny-work-diary",
           "board-action-log");
 
+  /** The opening of a fictional framework, before its organisations and reviews. */
+  public static final String HEADER =
+      """
+      partnership: northshire
+      name: Northshire
+      version: 1
+      in force from: 2026-01-01
+      changes: First version.
+      documents: { Handbook: Northshire Handbook }
+      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      """;
+
   private PolicyFixtures() {}
+
+  public static FrameworkReadResult read(String yaml) {
+    return new FrameworkReader().read(yaml.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Reads a framework that must be valid. */
+  public static Framework parse(String yaml) {
+    return read(yaml).orThrow();
+  }
 
   /** A lazy holder, because most tests do not need it. */
   private static final class Small {
@@ -43,7 +66,7 @@ public final class PolicyFixtures {
             .<YamlEdit>map(review -> new YamlEdit.Remove("reviews." + review))
             .toList();
     return new PolicyText(
-        YamlEdits.apply(policy.text(), removals),
+        BatchEditor.apply(YamlLayout.of(policy.text()).orElseThrow(), removals),
         ExampleRemoval.withoutReviews(policy.examples(), UNUSED_REVIEWS));
   }
 
@@ -56,10 +79,11 @@ public final class PolicyFixtures {
   }
 
   private static PolicyText in(String folder) {
-    return new PolicyText(read(folder + "/framework.yaml"), read(folder + "/examples.yaml"));
+    return new PolicyText(
+        resource(folder + "/framework.yaml"), resource(folder + "/examples.yaml"));
   }
 
-  private static String read(String resource) {
+  public static String resource(String resource) {
     try (InputStream in =
         Objects.requireNonNull(PolicyFixtures.class.getResourceAsStream(resource))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);

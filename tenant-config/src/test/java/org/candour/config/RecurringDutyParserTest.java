@@ -32,10 +32,6 @@ class RecurringDutyParserTest {
         "then: { duties: { " + then + " } }");
   }
 
-  private static Kind errorKind(SmallFramework small) {
-    return small.onlyErrorKind();
-  }
-
   @Nested
   class Says {
     @Test
@@ -112,11 +108,12 @@ class RecurringDutyParserTest {
     void when_it_can_have_no_owner() {
       assertEquals(
           Kind.NOBODY_OWNS,
-          errorKind(top("a: { duty: A, who: each involved agency, rule: NS-A-01, in: May }")));
+          top("a: { duty: A, who: each involved agency, rule: NS-A-01, in: May }").onlyErrorKind());
       assertEquals(
           Kind.NOBODY_OWNS,
-          errorKind(top("a: { duty: A, who: chair of case-panel, rule: NS-A-01, in: May }")));
-      assertEquals(Kind.OWNER_NOT_SAID, errorKind(top("a: { duty: A, rule: NS-A-01, in: May }")));
+          top("a: { duty: A, who: chair of case-panel, rule: NS-A-01, in: May }").onlyErrorKind());
+      assertEquals(
+          Kind.OWNER_NOT_SAID, top("a: { duty: A, rule: NS-A-01, in: May }").onlyErrorKind());
     }
 
     @Test
@@ -127,14 +124,14 @@ class RecurringDutyParserTest {
               DECIDES + "    duties: { a: { duty: B, who: manager, rule: NS-A-01, in: May } }\n");
       assertEquals(
           Kind.NAME_TWICE,
-          errorKind(
-              new SmallFramework(
+          new SmallFramework(
                   twice
                       .text()
                       .replace(
                           LADDERS,
                           "duties: { a: { duty: A, who: manager, rule: NS-A-01, in: May } }\n"
-                              + LADDERS))));
+                              + LADDERS))
+              .onlyErrorKind());
     }
 
     @Test

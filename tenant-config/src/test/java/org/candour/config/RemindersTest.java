@@ -84,10 +84,7 @@ class RemindersTest {
     }
 
     private static Kind kind(String reminders) {
-      List<FrameworkError> all = withReminders(reminders).errors();
-      assertEquals(
-          1, all.size(), () -> all.stream().map(FrameworkError::describe).toList().toString());
-      return all.get(0).kind();
+      return withReminders(reminders).onlyErrorKind();
     }
   }
 

@@ -73,7 +73,7 @@ class ReplacementTest {
                 "after: [partnership-considers, report-to-national-panel]",
                 "after: [national-panel-notice, report-to-national-panel]");
 
-    assertThat(new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8)).frameworkErrors())
+    assertThat(PolicyFixtures.read(text).frameworkErrors())
         .extracting(FrameworkError::kind)
         .contains(FrameworkError.Kind.NOT_TOGETHER);
   }

@@ -17,9 +17,7 @@ class ReportTemplateTest {
     String text =
         new String(BundledFrameworks.text(new PartnershipId("kent")), StandardCharsets.UTF_8);
     assertThat(text).contains(from);
-    return new FrameworkReader()
-        .read(text.replace(from, to).getBytes(StandardCharsets.UTF_8))
-        .frameworkErrors();
+    return PolicyFixtures.read(text.replace(from, to)).frameworkErrors();
   }
 
   @Test

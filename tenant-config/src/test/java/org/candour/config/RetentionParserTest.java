@@ -1,6 +1,7 @@
 package org.candour.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.candour.config.PolicyFixtures.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,10 +25,6 @@ class RetentionParserTest {
   private static final String TEXT =
       new String(BundledFrameworks.text(BundledFrameworks.example()), UTF_8);
   private static final String SILENT = TEXT.replaceFirst("(?s)\nretention:.*?\n\n", "\n");
-
-  private static FrameworkReadResult read(String text) {
-    return new FrameworkReader().read(text.getBytes(UTF_8));
-  }
 
   private static PlainPolicy plain(String text) {
     return PlainPolicy.of(read(text).framework().orElseThrow());

@@ -3,7 +3,6 @@ package org.candour.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.calendar.BankHolidays;
@@ -100,14 +99,18 @@ record SmallFramework(String text) {
       """;
 
   static SmallFramework with(String original, String replacement) {
-    assertTrue(SOUND.contains(original), () -> "the small framework has no: " + original);
-    return new SmallFramework(SOUND.replace(original, replacement));
+    return new SmallFramework(SOUND).and(original, replacement);
+  }
+
+  /** Returns a copy with one more replacement. */
+  SmallFramework and(String original, String replacement) {
+    assertTrue(text.contains(original), () -> "the small framework has no: " + original);
+    return new SmallFramework(text.replace(original, replacement));
   }
 
   /** Returns a copy with this text removed. */
   SmallFramework without(String fragment) {
-    assertTrue(text.contains(fragment), () -> "the small framework has no: " + fragment);
-    return new SmallFramework(text.replace(fragment, ""));
+    return and(fragment, "");
   }
 
   /** Asserts that the framework is valid and that the example passes. */
@@ -136,7 +139,7 @@ record SmallFramework(String text) {
   }
 
   FrameworkReadResult read() {
-    return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
+    return PolicyFixtures.read(text);
   }
 
   List<FrameworkError> errors() {

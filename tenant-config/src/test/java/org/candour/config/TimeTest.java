@@ -18,6 +18,8 @@ import org.candour.domain.time.Recurrence;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("What a framework can say about time")
 class TimeTest {
@@ -50,13 +52,6 @@ class TimeTest {
     return limits(small, step).get(0).shape();
   }
 
-  private static Kind errorKind(SmallFramework small) {
-    List<FrameworkError> all = small.errors();
-    assertEquals(
-        1, all.size(), () -> all.stream().map(FrameworkError::describe).toList().toString());
-    return all.get(0).kind();
-  }
-
   @Nested
   class An_amount {
     private String due(String amount, String from) {
@@ -81,16 +76,6 @@ class TimeTest {
       assertEquals(
           "5 October 2026: 8 weeks after 10 July 2026, leaving out August",
           due("8 weeks leaving out August", "2026-07-10"));
-    }
-
-    @Test
-    void that_skips_a_month_is_refused_for_hours_or_an_unknown_month() {
-      assertEquals(
-          Kind.BAD_VALUE,
-          errorKind(notified("within: 24 hours leaving out August\n        of: aware")));
-      assertEquals(
-          Kind.BAD_VALUE,
-          errorKind(notified("within: 8 weeks leaving out Augst\n        of: aware")));
     }
   }
 
@@ -126,25 +111,6 @@ class TimeTest {
           "the first meeting of the Case Panel after the referral was received",
           earliest.of().get(1).anchor().name());
     }
-
-    @Test
-    void is_never_of_a_step_that_it_waits_for() {
-      assertEquals(Kind.ANCHOR_NEVER_GIVES, errorKind(begun("at least: 1 week, before: notify")));
-      assertEquals(Kind.ANCHOR_NEVER_GIVES, errorKind(begun("at least: 1 week, before: begin")));
-    }
-
-    @Test
-    void is_not_in_hours_and_not_of_a_body_or_step_that_is_not_there() {
-      assertEquals(
-          Kind.BAD_VALUE, errorKind(notified("at least: 24 hours\n        before: begin")));
-      assertEquals(Kind.DANGLING, errorKind(notified("at least: 1 week\n        before: begn")));
-      assertEquals(Kind.DANGLING, errorKind(begun("within: 1 week, of: next meeting of panel")));
-    }
-
-    @Test
-    void says_before_what() {
-      assertEquals(Kind.MISSING, errorKind(notified("at least: 1 week")));
-    }
   }
 
   @Nested
@@ -167,29 +133,6 @@ class TimeTest {
           (TimeLimitShape.Within)
               shape(begun("within: 1 week, of: { last of: [meet, agree] }"), "begin");
       assertTrue(last.anchor() instanceof DeadlineAnchor.LastOf);
-    }
-
-    @Test
-    void is_validated_event_by_event() {
-      assertEquals(
-          Kind.ANCHOR_NEVER_GIVES,
-          errorKind(begun("within: 1 week, of: { first of: [begin, referral] }")));
-      assertEquals(
-          Kind.ANCHOR_NEVER_GIVES,
-          errorKind(begun("within: 1 week, of: { first of: [harmed, referral] }")));
-      assertEquals(Kind.NO_PARTS, errorKind(begun("within: 1 week, of: { first of: [] }")));
-    }
-  }
-
-  @Nested
-  class Blackout_days {
-
-    @Test
-    void must_be_valid_dates() {
-      assertEquals(Kind.NO_SUCH_DAY, errorKind(begun("not between: 20 December and 32 January")));
-      assertEquals(Kind.BAD_VALUE, errorKind(begun("not between: Christmas")));
-      assertEquals(Kind.NO_SUCH_DAY, errorKind(begun("not between: 30 February and 2 March")));
-      assertEquals(Kind.BAD_VALUE, errorKind(begun("not within: 5 hours, of: aware")));
     }
   }
 
@@ -217,12 +160,6 @@ class TimeTest {
     }
 
     @Test
-    void cannot_be_in_hours_or_half_months() {
-      assertEquals(Kind.BAD_VALUE, errorKind(begun("every: 24 hours, of: meet")));
-      assertEquals(Kind.BAD_VALUE, errorKind(begun("every: 1.5 months, of: meet")));
-    }
-
-    @Test
     void without_end_has_nothing_after_it() {
       SmallFramework endless = notified("every: month\n        of: referral");
 
@@ -239,18 +176,10 @@ class TimeTest {
     }
 
     @Test
-    void cannot_be_a_decision_or_per_agency_and_must_end_with_another_step() {
-      assertEquals(
-          Kind.NOT_TOGETHER,
-          errorKind(SmallFramework.with("between: 7 and 13 working days", "every: month")));
-      assertEquals(Kind.NOT_TOGETHER, errorKind(begun("every: month, of: meet, until: begin")));
-      assertEquals(
-          Kind.NOT_TOGETHER,
-          errorKind(
-              new SmallFramework(
-                  begun("every: month, of: meet")
-                      .text()
-                      .replace("who: manager", "who: each involved agency"))));
+    void cannot_be_for_each_agency() {
+      SmallFramework small =
+          begun("every: month, of: meet").and("who: manager", "who: each involved agency");
+      assertEquals(Kind.NOT_TOGETHER, small.onlyErrorKind());
     }
   }
 
@@ -267,69 +196,58 @@ class TimeTest {
               .map(l -> ((TimeLimitShape.Within) l.shape()).limit().displayText())
               .toList());
     }
-
-    @Test
-    void is_not_later_than_the_limit() {
-      assertEquals(
-          Kind.TARGET_TOO_LATE, errorKind(begun("target: 8 weeks, within: 6 weeks, of: meet")));
-    }
-
-    @Test
-    void that_counts_from_what_never_happens_is_one_error() {
-      assertEquals(
-          Kind.ANCHOR_NEVER_GIVES, errorKind(begun("target: 1 week, within: 2 weeks, of: begin")));
-    }
-
-    @Test
-    void is_yes_or_no_where_there_is_no_single_amount() {
-      assertEquals(
-          Kind.NOT_TOGETHER,
-          errorKind(begun("target: 1 week, between: 1 week and 2 weeks, of: meet")));
-    }
   }
 
-  @Nested
-  class An_extension {
-    private static final String LIMIT = "within: 2 weeks, of: meet, extension: ";
-
-    @Test
-    void has_tiers_that_each_allow_more_time() {
-      assertEquals(
-          Kind.NEVER_NEEDED,
-          errorKind(
-              begun(
-                  LIMIT
-                      + "[{ by: case-panel, rule: NS-G-01, up to: 3 weeks }, { by: director, rule:"
-                      + " NS-G-01, up to: 2 weeks }]")));
-      assertEquals(
-          Kind.NEVER_NEEDED,
-          errorKind(
-              begun(
-                  LIMIT
-                      + "[{ by: case-panel, rule: NS-G-01 }, { by: director, rule: NS-G-01, up to:"
-                      + " 2 weeks }]")));
-    }
-
-    @Test
-    void of_a_day_set_case_by_case_has_no_maximum() {
-      assertEquals(
-          Kind.NOT_TOGETHER,
-          errorKind(
-              begun(
-                  "set by case: The panel says., extension: [{ by: director, rule: NS-G-01, up to:"
-                      + " 2 weeks }]")));
-    }
-
-    @Test
-    void must_name_who_grants_it() {
-      assertEquals(Kind.MISSING, errorKind(begun(LIMIT + "[{ rule: NS-G-01, up to: 2 weeks }]")));
-      assertEquals(Kind.NO_PARTS, errorKind(begun(LIMIT + "[]")));
-    }
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          within: 1 week, not before: 1 week, of: meet | UNKNOWN_KEY
+          within: 24 hours leaving out August, of: meet | BAD_VALUE
+          within: 8 weeks leaving out Augst, of: meet | BAD_VALUE
+          within: 24 hours, by time: noon, of: meet | NOT_TOGETHER
+          within: 2 weeks, by time: 5pm, of: meet | BAD_VALUE
+          within: 1 week, of: next meeting of panel | DANGLING
+          within: 1 week, of: { first of: [begin, referral] } | ANCHOR_NEVER_GIVES
+          within: 1 week, of: { first of: [harmed, referral] } | ANCHOR_NEVER_GIVES
+          within: 1 week, of: { first of: [] } | NO_PARTS
+          at least: 1 week, before: notify | ANCHOR_NEVER_GIVES
+          at least: 1 week, before: begin | ANCHOR_NEVER_GIVES
+          at least: 24 hours, before: agree | BAD_VALUE
+          at least: 1 week, before: begn | DANGLING
+          at least: 1 week | MISSING
+          not between: 20 December and 32 January | NO_SUCH_DAY
+          not between: 30 February and 2 March | NO_SUCH_DAY
+          not between: 30 February 2026 and 7 May 2026 | NO_SUCH_DAY
+          not between: 7 May 2026 and 27 March 2026 | EMPTY_WINDOW
+          not between: Christmas | BAD_VALUE
+          not within: 5 hours, of: aware | BAD_VALUE
+          not on: [Monday, Tuesday, Wednesday, Thursday, Friday, Saturday, Sunday] | NOT_TOGETHER
+          not on: [Fryday] | NOT_ONE_OF
+          every: 24 hours, of: meet | BAD_VALUE
+          every: 1.5 months, of: meet | BAD_VALUE
+          every: month, of: meet, until: begin | NOT_TOGETHER
+          target: 8 weeks, within: 6 weeks, of: meet | TARGET_TOO_LATE
+          target: 1 week, within: 2 weeks, of: begin | ANCHOR_NEVER_GIVES
+          target: 1 week, between: 1 week and 2 weeks, of: meet | NOT_TOGETHER
+          set by case: The panel says., extension: [{ by: director, rule: NS-G-01, up to: 2 weeks }] | NOT_TOGETHER
+          """)
+  void an_invalid_limit_is_one_error(String limit, Kind kind) {
+    assertEquals(kind, begun(limit).onlyErrorKind());
   }
 
-  @Test
-  void a_limit_has_one_shape() {
-    assertEquals(
-        Kind.UNKNOWN_KEY, errorKind(begun("within: 1 week, not before: 1 week, of: meet")));
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          [{ by: case-panel, rule: NS-G-01, up to: 3 weeks }, { by: director, rule: NS-G-01, up to: 2 weeks }] | NEVER_NEEDED
+          [{ by: case-panel, rule: NS-G-01 }, { by: director, rule: NS-G-01, up to: 2 weeks }] | NEVER_NEEDED
+          [{ rule: NS-G-01, up to: 2 weeks }] | MISSING
+          [] | NO_PARTS
+          """)
+  void each_tier_of_an_extension_names_who_grants_it_and_allows_more(String tiers, Kind kind) {
+    assertEquals(kind, begun("within: 2 weeks, of: meet, extension: " + tiers).onlyErrorKind());
   }
 }

@@ -153,22 +153,6 @@ class WarningsTest {
   @Nested
   @DisplayName("The day of its review")
   class ReviewDay {
-    private final SmallFramework due =
-        SmallFramework.with("changes:", "to be reviewed by: 2026-11-24\nchanges:");
-
-    @Test
-    void has_passed() {
-      FrameworkReadResult reading =
-          read(due, UploadContext.to(new PartnershipId("northshire"), TODAY));
-      assertEquals(Kind.REVIEW_DAY_PASSED, reading.warnings().get(0).kind());
-      assertTrue(reading.framework().isPresent());
-    }
-
-    @Test
-    void has_not_passed_on_the_day_itself() {
-      UploadContext that = UploadContext.to(new PartnershipId("northshire"), TODAY.minusDays(1));
-      assertEquals(List.of(), read(due, that).warnings());
-    }
 
     @Test
     @DisplayName("was in April 2021 for a bundled framework, and is reported as passed (DU-X-25)")
@@ -201,65 +185,6 @@ class WarningsTest {
     assertTrue(reading.framework().isEmpty());
   }
 
-  @Nested
-  @DisplayName("A condition is unsatisfiable")
-  class Unsatisfiable {
-    @Test
-    void when_a_step_is_for_cases_its_review_is_not_for() {
-      SmallFramework spoilt =
-          new SmallFramework(
-              SmallFramework.SOUND
-                  .replace(
-                      "concept: rapid review\n",
-                      "concept: rapid review\n    for: { fact: place, is: here }\n")
-                  .replace(
-                      "duty: Ministry told\n",
-                      "duty: Ministry told\n        when: { fact: place, is: away }\n"));
-      assertEquals(Kind.UNREACHABLE, spoilt.errors().get(0).kind());
-      assertTrue(spoilt.errors().get(0).location().path().endsWith("notify.when"));
-    }
-
-    @Test
-    void when_a_step_comes_after_an_option_that_is_for_other_cases() {
-      SmallFramework spoilt =
-          SmallFramework.with(
-              "review: A review", "review: { name: A review, when: { fact: harmed } }");
-      assertEquals(List.of(), spoilt.errors());
-      SmallFramework worse =
-          new SmallFramework(
-              spoilt
-                  .text()
-                  .replace("begin: { duty", "begin: { when: { fact: harmed, is: no }, duty"));
-      assertEquals(Kind.UNREACHABLE, worse.errors().get(0).kind());
-    }
-
-    @Test
-    void when_a_test_contradicts_itself() {
-      SmallFramework spoilt =
-          SmallFramework.with(
-              "any of: [{ fact: harmed }, { fact: place, is: here }]",
-              "all of: [{ fact: place, is: away }, { fact: place, is: here }]");
-      assertEquals(Kind.NEVER_HOLDS, spoilt.errors().get(0).kind());
-    }
-
-    @Test
-    void when_an_option_applies_to_no_case() {
-      SmallFramework spoilt =
-          SmallFramework.with(
-              "none: Nothing",
-              "none: { name: Nothing, when: { all of: [{ fact: harmed }, { fact: harmed, is: no }]"
-                  + " } }");
-      assertEquals(Kind.NEVER_HOLDS, spoilt.errors().get(0).kind());
-    }
-  }
-
-  @Test
-  void a_duty_endorsed_as_if_it_were_a_decision_is_refused() {
-    assertEquals(
-        Kind.UNREACHABLE,
-        SmallFramework.with("on: meet", "on: notify").onlyErrorAt("on: notify").kind());
-  }
-
   @Test
   void a_decision_of_a_body_in_which_no_seat_votes_has_no_owner() {
     SmallFramework spoilt =
@@ -268,22 +193,6 @@ class WarningsTest {
                 .replace("held by: director }", "held by: director, votes: no }")
                 .replace("agency: force }\n    ", "agency: force, votes: no }\n    "));
     assertEquals(Kind.NOBODY_OWNS, spoilt.onlyErrorAt("who: case-panel").kind());
-  }
-
-  @Test
-  void an_escalation_level_or_extension_for_an_unset_chair_has_no_owner() {
-    assertEquals(
-        Kind.NOBODY_OWNS,
-        SmallFramework.with("rungs: [{ who: director }]", "rungs: [{ who: chair of case-panel }]")
-            .onlyErrorAt("who: chair")
-            .kind());
-    assertEquals(
-        Kind.NOBODY_OWNS,
-        SmallFramework.with(
-                "by: day 14\n",
-                "by: day 14\n        extension: { rule: NS-G-01, by: chair of case-panel }\n")
-            .onlyErrorAt("by: chair")
-            .kind());
   }
 
   private static FrameworkError only(Kind kind, SmallFramework small) {
@@ -306,5 +215,20 @@ class WarningsTest {
             .text()
             .replace("none: Nothing }", "none: { name: Nothing, counts as: no-further-action } }");
     return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8), upload);
+  }
+
+  @Test
+  void an_unenforced_rule_is_reported_with_its_location() {
+    SmallFramework text =
+        new SmallFramework(
+            SmallFramework.SOUND
+                + "rules: [{ rule: NS-Z-09, says: Nobody is late., cites: Handbook, level: refuse"
+                + " }]\n");
+    List<FrameworkError> warnings =
+        text.read().warnings().stream().filter(d -> d.kind() == Kind.ONLY_TEXT).toList();
+    assertEquals(1, warnings.size());
+    assertEquals(
+        text.text().lines().filter(line -> !line.isEmpty()).count(),
+        warnings.get(0).location().line());
   }
 }

@@ -16,14 +16,8 @@ class WhoDecidesTest {
   private static final String DECIDED = REFERRED + ", { at: 2026-06-10, " + DECIDE + " }";
   private static final String LAST_STEP = "      begin: {";
 
-  private static SmallFramework and(SmallFramework framework, String original, String other) {
-    assertThat(framework.text()).contains(original);
-    return new SmallFramework(framework.text().replace(original, other));
-  }
-
   private static SmallFramework withAppeals(String key) {
-    return and(
-        SmallFramework.with(
+    return SmallFramework.with(
             "ladders:",
             """
               appeals:
@@ -36,13 +30,14 @@ class WhoDecidesTest {
                 chair: not set
                 quorum: not set
                 decides by: not set
-            ladders:"""),
-        LAST_STEP,
-        "      appeal: { endorsement: Appeal, on: meet, who: appeals, rule: NS-G-01, "
-            + key
-            + ": meet, outcomes: { upheld: { name: Upheld, then: goes on } }, silence means: waits"
-            + " }\n"
-            + LAST_STEP);
+            ladders:""")
+        .and(
+            LAST_STEP,
+            "      appeal: { endorsement: Appeal, on: meet, who: appeals, rule: NS-G-01, "
+                + key
+                + ": meet, outcomes: { upheld: { name: Upheld, then: goes on } }, silence means: waits"
+                + " }\n"
+                + LAST_STEP);
   }
 
   @Test
@@ -87,7 +82,7 @@ class WhoDecidesTest {
             + " agrees }\n";
     SmallFramework repeated = SmallFramework.with(LAST_STEP, silent + LAST_STEP);
     SmallFramework stands =
-        and(repeated, "then: goes back", "then: goes back, the rest stands: yes");
+        repeated.and("then: goes back", "then: goes back, the rest stands: yes");
     String sentBack = "given: [" + DECIDED + ", { at: 2026-06-15, endorse: agree, outcome: no }]";
     String again = "when: { at: 2026-06-16, " + DECIDE + " }";
 
@@ -99,10 +94,8 @@ class WhoDecidesTest {
   @Test
   void a_challenged_decision_stands_and_can_be_made_again_until_a_later_step_is_done() {
     SmallFramework framework =
-        and(
-            SmallFramework.with("then: goes back", "then: goes on, may be reconsidered: yes"),
-            "after: [{ meet: review }]",
-            "after: [{ meet: review }, agree]");
+        SmallFramework.with("then: goes back", "then: goes on, may be reconsidered: yes")
+            .and("after: [{ meet: review }]", "after: [{ meet: review }, agree]");
     String challenged = "given: [" + DECIDED + ", { endorse: agree, outcome: no }";
     String again = "when: { " + DECIDE + " }";
 
@@ -128,11 +121,8 @@ class WhoDecidesTest {
   @Test
   void a_vice_chair_from_outside_the_body_reads_a_case_that_they_may_chair_or_have_chaired() {
     SmallFramework framework =
-        and(
-            SmallFramework.with(
-                "chair: not set", "chair: { rule: NS-A-01, post: head, vice: deputy }"),
-            "outside:",
-            "  head: { name: Head }\n  deputy: { name: Deputy Head }\noutside:");
+        SmallFramework.with("chair: not set", "chair: { rule: NS-A-01, post: head, vice: deputy }")
+            .and("outside:", "  head: { name: Head }\n  deputy: { name: Deputy Head }\noutside:");
     String booked = "given: [" + REFERRED + ", { plan: meet, for: 2026-06-10 }]";
     String decide = "when: { at: 2026-06-10, " + DECIDE + ", chair: ";
 
@@ -161,11 +151,12 @@ class WhoDecidesTest {
     String quorum = "at least: 2\n      of: different agencies\n      among: police";
     SmallFramework oneForce = SmallFramework.with("each of: [local-authority, police]", quorum);
     SmallFramework framework =
-        and(
-            and(oneForce, "posts:", "  rail: { name: Railway Police, is: police }\nposts:"),
-            "police: { name: Police, agency: force }",
-            "police: { name: Police, agency: force, places: 2 }\n"
-                + "      rail: { name: Railway Police, agency: rail }");
+        oneForce
+            .and("posts:", "  rail: { name: Railway Police, is: police }\nposts:")
+            .and(
+                "police: { name: Police, agency: force }",
+                "police: { name: Police, agency: force, places: 2 }\n"
+                    + "      rail: { name: Railway Police, agency: rail }");
     String meet = "when: { meet: case-panel, present: [case-panel/police, ";
 
     assertThat(oneForce.onlyErrorKind()).isEqualTo(Kind.QUORUM_OUT_OF_REACH);

@@ -2,8 +2,6 @@ package org.candour.domain.body;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Facts;
@@ -59,20 +57,5 @@ public record Body(
   /** Returns the seats that definitely exist for a case. */
   public List<Seat> seatsFor(Facts facts) {
     return seatsFor(facts, Answer.YES);
-  }
-
-  /**
-   * Returns the attendees as they are seated for this case. An attendee whose seat does not exist
-   * for the case, or depends on an unanswered fact, is returned without a seat.
-   */
-  public List<Attendee> present(List<Attendee> present, Facts facts) {
-    Set<String> seated = seatsFor(facts).stream().map(Seat::id).collect(Collectors.toSet());
-    return present.stream()
-        .map(
-            attendee ->
-                attendee.seat().map(seated::contains).orElse(true)
-                    ? attendee
-                    : attendee.withoutSeat())
-        .toList();
   }
 }

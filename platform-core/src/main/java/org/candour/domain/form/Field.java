@@ -105,9 +105,7 @@ public record Field(
 
   /** Returns a copy that allows future dates. */
   public Field allowingFuture() {
-    return new Field(
-        id, label, hint, kind, options, personal, none, open, parts, true, maxRows, notBefore,
-        factRules, means);
+    return asFact(true, notBefore, factRules);
   }
 
   /** Returns a copy with this maximum number of group members. */
@@ -135,27 +133,8 @@ public record Field(
         label, Optional.of(hint.map(existingHint -> existingHint + " ").orElse("") + text));
   }
 
-  /** Returns a copy whose date must not be before that of another fact. */
-  public Field notBefore(String fact) {
-    return new Field(
-        id,
-        label,
-        hint,
-        kind,
-        options,
-        personal,
-        none,
-        open,
-        parts,
-        allowsFuture,
-        maxRows,
-        Optional.of(fact),
-        factRules,
-        means);
-  }
-
-  /** Returns a copy with these rules for changing the fact. */
-  public Field with(FactRules rules) {
+  /** Returns a copy with the settings that only a fact has. */
+  public Field asFact(boolean allowsFuture, Optional<String> notBefore, FactRules rules) {
     return new Field(
         id,
         label,
@@ -358,11 +337,7 @@ public record Field(
 
   /** Returns an option's label, or the id if there is no such option. */
   public String labelOf(String option) {
-    return options.stream()
-        .filter(o -> o.id().equals(option))
-        .map(Option::label)
-        .findFirst()
-        .orElse(option);
+    return Option.labelOf(options, option);
   }
 
   /** Formats a value for display, using this field's labels for choices and for "none". */

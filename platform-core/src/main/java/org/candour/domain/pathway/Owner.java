@@ -285,6 +285,14 @@ public sealed interface Owner {
     }
   }
 
+  /** Returns the id of the body that this owner is, or chairs. */
+  default Optional<String> bodyId() {
+    if (this instanceof OfBody ofBody) {
+      return Optional.of(ofBody.body());
+    }
+    return this instanceof ChairOf chairOf ? Optional.of(chairOf.body()) : Optional.empty();
+  }
+
   /** Whether it is the national Panel, to which serious incidents are notified. */
   default boolean isNationalPanel() {
     return this instanceof Outside outside && outside.nationalPanel();

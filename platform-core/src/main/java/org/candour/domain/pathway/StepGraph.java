@@ -24,6 +24,10 @@ public final class StepGraph {
     return options.stream().map(option -> new Option(option.id(), option.label())).toList();
   }
 
+  public static List<String> outcomeIds(Step step) {
+    return outcomes(step).stream().map(Option::id).toList();
+  }
+
   /** Returns the ids of the steps that are repeated after an outcome. */
   public static List<String> repeatedAfter(Step step, String outcome) {
     Stream<String> sentBack =

@@ -16,7 +16,9 @@ import org.candour.domain.time.TimeWindow;
 /** The form of a time limit: a deadline, window, minimum gap, blackout or recurrence. */
 public sealed interface TimeLimitShape {
   /** Returns the events it is counted from. */
-  List<DeadlineAnchor> anchors();
+  default List<DeadlineAnchor> anchors() {
+    return List.of();
+  }
 
   /**
    * Describes the limit for readers of the policy, referring to the step as "it".
@@ -28,12 +30,18 @@ public sealed interface TimeLimitShape {
   /** Returns whether it sets a deadline, so that the step can be late. */
   boolean hasDeadline();
 
-  /** A deadline a fixed time after an event. */
-  record Within(Limit limit, DeadlineAnchor anchor) implements TimeLimitShape {
+  /** A limit that is counted from one event. */
+  sealed interface FromEvent extends TimeLimitShape {
+    DeadlineAnchor anchor();
+
     @Override
-    public List<DeadlineAnchor> anchors() {
-      return List.of(anchor);
+    default List<DeadlineAnchor> anchors() {
+      return List.of(anchor());
     }
+  }
+
+  /** A deadline a fixed time after an event. */
+  record Within(Limit limit, DeadlineAnchor anchor) implements FromEvent {
 
     @Override
     public boolean hasDeadline() {
@@ -55,11 +63,7 @@ public sealed interface TimeLimitShape {
   }
 
   /** A window that opens and closes at fixed times after an event. */
-  record Between(TimeWindow window, DeadlineAnchor anchor) implements TimeLimitShape {
-    @Override
-    public List<DeadlineAnchor> anchors() {
-      return List.of(anchor);
-    }
+  record Between(TimeWindow window, DeadlineAnchor anchor) implements FromEvent {
 
     @Override
     public boolean hasDeadline() {
@@ -78,11 +82,7 @@ public sealed interface TimeLimitShape {
   }
 
   /** A minimum gap after an event. */
-  record NotBefore(MinimumGap gap, DeadlineAnchor anchor) implements TimeLimitShape {
-    @Override
-    public List<DeadlineAnchor> anchors() {
-      return List.of(anchor);
-    }
+  record NotBefore(MinimumGap gap, DeadlineAnchor anchor) implements FromEvent {
 
     @Override
     public boolean hasDeadline() {
@@ -122,10 +122,6 @@ public sealed interface TimeLimitShape {
 
   /** No fixed limit: the date is set case by case. */
   record SetByCase(String explanation) implements TimeLimitShape {
-    @Override
-    public List<DeadlineAnchor> anchors() {
-      return List.of();
-    }
 
     @Override
     public boolean hasDeadline() {
@@ -142,11 +138,7 @@ public sealed interface TimeLimitShape {
    * A minimum lead time before a planned event. It sets a deadline once the event is planned, and
    * the event may not follow any sooner.
    */
-  record Ahead(MinimumGap gap, DeadlineAnchor anchor) implements TimeLimitShape {
-    @Override
-    public List<DeadlineAnchor> anchors() {
-      return List.of(anchor);
-    }
+  record Ahead(MinimumGap gap, DeadlineAnchor anchor) implements FromEvent {
 
     @Override
     public boolean hasDeadline() {
@@ -169,12 +161,7 @@ public sealed interface TimeLimitShape {
    *
    * @param eachYear whether it also applies to anniversaries of the event
    */
-  record NotNear(Limit gap, DeadlineAnchor anchor, boolean eachYear) implements TimeLimitShape {
-
-    @Override
-    public List<DeadlineAnchor> anchors() {
-      return List.of(anchor);
-    }
+  record NotNear(Limit gap, DeadlineAnchor anchor, boolean eachYear) implements FromEvent {
 
     @Override
     public boolean hasDeadline() {
@@ -203,11 +190,6 @@ public sealed interface TimeLimitShape {
     }
 
     @Override
-    public List<DeadlineAnchor> anchors() {
-      return List.of();
-    }
-
-    @Override
     public boolean hasDeadline() {
       return false;
     }
@@ -221,10 +203,6 @@ public sealed interface TimeLimitShape {
 
   /** Excluded dates, either annual or one-off. */
   record NotBetween(BlackoutDays days) implements TimeLimitShape {
-    @Override
-    public List<DeadlineAnchor> anchors() {
-      return List.of();
-    }
 
     @Override
     public boolean hasDeadline() {
@@ -243,11 +221,7 @@ public sealed interface TimeLimitShape {
    * @param until the step that ends it; if empty, it continues as long as the review is required
    */
   record Again(Recurrence recurrence, DeadlineAnchor anchor, Optional<String> until)
-      implements TimeLimitShape {
-    @Override
-    public List<DeadlineAnchor> anchors() {
-      return List.of(anchor);
-    }
+      implements FromEvent {
 
     @Override
     public boolean hasDeadline() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import org.candour.domain.rule.Sentence;
 
 /**
  * A limit in days, weeks or working days that skips whole months. Not supported for hours or
@@ -83,7 +84,7 @@ public record LimitExcludingMonths(Limit of, Set<Month> months) implements Limit
 
   private String skippedMonthsText() {
     return " leaving out "
-        + ListPhrase.of(
+        + Sentence.and(
             new TreeSet<>(months)
                 .stream().map(month -> month.getDisplayName(TextStyle.FULL, Locale.UK)).toList());
   }

@@ -14,11 +14,6 @@ public record MinimumGap(Limit gap) {
     return gap.from(first, calendar).day();
   }
 
-  /** Returns whether the second event is too soon after the first. */
-  public boolean tooSoon(EventTime first, EventTime second, WorkingCalendar calendar) {
-    return gap.from(first, calendar).tooEarly(second);
-  }
-
   /** Returns the latest day for the first event, given the day of the second. */
   public LocalDate latestFirst(LocalDate second, WorkingCalendar calendar) {
     long tooFew = -1;

@@ -3,6 +3,7 @@ package org.candour.domain.time;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.domain.rule.Sentence;
 
 /**
  * A limit in working days of a partnership's calendar. With {@link
@@ -99,7 +100,7 @@ public record WorkingDays(int count, CountingConvention counting) implements Lim
       left.add("weekends");
     }
     skipped.forEach(skippedDay -> left.add(skippedDay.displayText()));
-    return left.isEmpty() ? "" : ", not counting " + ListPhrase.of(left);
+    return left.isEmpty() ? "" : ", not counting " + Sentence.and(left);
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -90,19 +89,9 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
               .filter(Step.Decision.class::isInstance)
               .sorted(leadingFirst)
               .map(Step::owner)
-              .flatMap(AgencyParties::body)
+              .flatMap(owner -> owner.bodyId().stream())
               .findFirst());
     }
-  }
-
-  private static Stream<String> body(Owner owner) {
-    if (owner instanceof Owner.OfBody ofBody) {
-      return Stream.of(ofBody.body());
-    }
-    if (owner instanceof Owner.ChairOf chairOf) {
-      return Stream.of(chairOf.body());
-    }
-    return Stream.empty();
   }
 
   /**

@@ -2,15 +2,9 @@ package org.candour.engine.casemigration;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.pathway.DecisionOption;
-import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -40,11 +34,13 @@ record VersionCompatibilityCheck(Framework to, ReviewStatus review) {
     return status
         .outcome()
         .filter(
-            outcome -> CaseMigration.isTaken(status) && outcomesOf(status.step()).contains(outcome))
+            outcome ->
+                CaseMigration.isTaken(status)
+                    && StepGraph.outcomeIds(status.step()).contains(outcome))
         .filter(
             outcome ->
                 type.step(status.step().id())
-                    .map(s -> !outcomesOf(s).contains(outcome))
+                    .map(s -> !StepGraph.outcomeIds(s).contains(outcome))
                     .orElse(false))
         .map(outcome -> missingOutcome(status));
   }
@@ -62,18 +58,5 @@ record VersionCompatibilityCheck(Framework to, ReviewStatus review) {
         .withRemedy(
             "Keep the case on its current version until it ends, or put that outcome back"
                 + " in the policy.");
-  }
-
-  /** Returns a step's possible outcomes; none for a step that is simply done or not. */
-  private static Set<String> outcomesOf(Step step) {
-    Stream<String> ids;
-    if (step instanceof Step.Decision decision) {
-      ids = decision.options().stream().map(DecisionOption::id);
-    } else if (step instanceof Step.Endorsement endorsement) {
-      ids = endorsement.outcomes().stream().map(EndorsementOutcome::id);
-    } else {
-      ids = ((Step.Obligation) step).answers().stream().map(Option::id);
-    }
-    return ids.collect(Collectors.toSet());
   }
 }

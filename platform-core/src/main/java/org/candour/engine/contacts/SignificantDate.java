@@ -24,18 +24,6 @@ public record SignificantDate(LocalDate day, String description) {
   /** How close to a significant date is too close, unless the caller has its own rule. */
   public static final int NEAR_DAYS = 7;
 
-  /**
-   * Returns the dates within some days either side of a day, in order. A partial date gives none,
-   * and 29 February falls on 28 February in other years.
-   *
-   * @param family the family as the reader sees it, with the case's facts applied
-   * @param journal the entries that the reader sees, for the dates that relatives asked to avoid
-   */
-  public static List<SignificantDate> near(
-      LocalDate day, int days, Family family, Facts facts, List<JournalEntry> journal) {
-    return between(day.minusDays(days), day.plusDays(days), family, facts, journal);
-  }
-
   /** Returns the dates from one day to another, inclusive, in order. */
   public static List<SignificantDate> between(
       LocalDate first, LocalDate last, Family family, Facts facts, List<JournalEntry> journal) {

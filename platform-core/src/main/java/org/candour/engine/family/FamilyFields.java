@@ -181,11 +181,7 @@ public final class FamilyFields {
 
   /** Returns the label of an ethnic group. */
   static String ethnicGroup(String id) {
-    return ETHNIC_GROUPS.stream()
-        .filter(group -> group.id().equals(id))
-        .map(Option::label)
-        .findFirst()
-        .orElse(id);
+    return Option.labelOf(ETHNIC_GROUPS, id);
   }
 
   private static Field field(String id, String label, String hint, FieldKind kind) {

@@ -87,18 +87,8 @@ public record AccessManagementRights(
     return now.reviews().stream()
         .flatMap(review -> review.steps().stream())
         .filter(CaseParticipants::isActive)
-        .flatMap(step -> body(step.step().owner()).stream())
+        .flatMap(step -> step.step().owner().bodyId().stream())
         .distinct()
         .anyMatch(body -> holds(new Owner.ChairOf(body, body)));
-  }
-
-  private static Optional<String> body(Owner owner) {
-    if (owner instanceof Owner.OfBody ofBody) {
-      return Optional.of(ofBody.body());
-    }
-    if (owner instanceof Owner.ChairOf chairOf) {
-      return Optional.of(chairOf.body());
-    }
-    return Optional.empty();
   }
 }

@@ -17,12 +17,12 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.PastStep;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepLabels;
 import org.candour.engine.documents.ReviewDocuments;
@@ -50,6 +50,7 @@ public final class UnderWayOutline {
   private final ReviewType type;
   private final Set<String> inputs;
   private final List<Stage> stages;
+  private final List<ListedStep> folded;
 
   /** A stage, with the side tasks that open during it. */
   public record Stage(String name, List<ListedStep> steps) {
@@ -69,6 +70,11 @@ public final class UnderWayOutline {
                     .filter(type.referral().facts()::contains))
             .collect(Collectors.toSet());
     this.stages = groupSteps();
+    this.folded =
+        type.steps().stream()
+            .filter(step -> step.isReplaced() || step.doneWith().isPresent())
+            .map(step -> listed(step, type))
+            .toList();
   }
 
   /** Returns the outline of a type of review. A matter has none. */
@@ -97,12 +103,7 @@ public final class UnderWayOutline {
 
   /** Adds the steps that the policy has folded into others, which earlier clients still send. */
   List<ListedStep> accepted() {
-    return Stream.concat(
-            steps().stream(),
-            type.steps().stream()
-                .filter(step -> step.isReplaced() || step.doneWith().isPresent())
-                .map(step -> listed(step, type)))
-        .toList();
+    return Stream.concat(steps().stream(), folded.stream()).toList();
   }
 
   /** Returns the facts that say who it is about, and those that a deadline or branch depends on. */
@@ -264,13 +265,8 @@ public final class UnderWayOutline {
           ? duty.answers()
           : List.of();
     }
-    List<DecisionOption> options =
-        step instanceof Step.Decision decision
-            ? decision.options()
-            : ((Step.Endorsement) step).options();
-    return options.stream()
+    return StepGraph.outcomes(step).stream()
         .filter(option -> ReviewDocuments.approves(step, option.id()))
-        .map(option -> new Option(option.id(), option.label()))
         .toList();
   }
 }

@@ -27,7 +27,6 @@ import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
-import org.candour.domain.pathway.ObligationFixture;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ReviewTypeFixture;
@@ -40,6 +39,7 @@ import org.candour.domain.time.BackwardLimit;
 import org.candour.domain.time.CountingConvention;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingDays;
+import org.candour.engine.DutyBuilder;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.scrutiny.ReviewFigures;
@@ -73,16 +73,14 @@ class BodyCalendarDeadlineTest {
             Optional.empty());
     List<Step> steps = new ArrayList<>(rapid.steps());
     steps.add(
-        ObligationFixture.of(
-            PAPER,
-            "Paper for the Board",
-            rapid.rule(),
-            StepGuard.none(),
-            List.of(limit),
-            new Owner.HolderOf("manager", "Manager"),
-            List.of(),
-            List.of(),
-            List.of()));
+        new DutyBuilder(
+                PAPER,
+                "Paper for the Board",
+                rapid.rule(),
+                new Owner.HolderOf("manager", "Manager"),
+                StepGuard.none())
+            .by(limit)
+            .step());
     return Northshire.version(
         1,
         Northshire.FIRST.inForceFrom(),

@@ -115,7 +115,8 @@ class ChairTest {
   @Nested
   @DisplayName("Milton Keynes: one of the three delegated partners (MK-B-01)")
   class One_of_a_set {
-    private final ChairRule rule = ChairOneOfFixture.of(List.of("director", "head", "commander"));
+    private final ChairRule rule =
+        new ChairOneOf(List.of("director", "head", "commander"), Optional.empty());
 
     @Test
     void refuses_anybody_else() {

@@ -53,7 +53,7 @@ public final class ReviewPanelFixture {
   }
 
   Body body() {
-    return BodyFixture.of(
+    return new Body(
         "panel",
         "Case Review Panel",
         List.of("Local Case Review Panel"),
@@ -65,7 +65,9 @@ public final class ReviewPanelFixture {
             seat("icb", "ICB", "icb", List.of("chief-nurse")).withDeputy(),
             seat("police", "Police", "police", List.of("dci", "di")).seat()),
         new ChairNotSet(),
-        new Citation("Handbook", "Case Review Panel"));
+        new Citation("Handbook", "Case Review Panel"),
+        Optional.empty(),
+        Eligibility.unrestricted());
   }
 
   SeatResolver seating() {

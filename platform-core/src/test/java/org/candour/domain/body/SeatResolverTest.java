@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Answer;
-import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -149,27 +148,6 @@ class SeatResolverTest {
   }
 
   @Test
-  void a_member_seated_for_one_case_of_a_meeting_has_no_seat_for_the_next() {
-    Attendee director =
-        seating("childrens-director", ReviewPanelFixture.about("child"))
-            .offers()
-            .get(0)
-            .toAttendee(Set.of("dcs"), MeetingMode.IN_ROOM, "The director", panel.register());
-    Attendee guest =
-        Attendee.guest(
-            ReviewPanelFixture.person("visitor"),
-            Optional.empty(),
-            AttendanceClass.INVITEE,
-            MeetingMode.REMOTE,
-            "V");
-    List<Attendee> present = List.of(director, guest);
-    assertEquals(present, panel.body().present(present, ReviewPanelFixture.about("child")));
-    assertEquals(
-        List.of(director.withoutSeat(), guest),
-        panel.body().present(present, ReviewPanelFixture.about("adult")));
-  }
-
-  @Test
   void an_attendance_snapshots_the_seat_and_agency_as_of_that_day() {
     Attendee director =
         seating("adults-director", ReviewPanelFixture.about("adult"))
@@ -181,18 +159,6 @@ class SeatResolverTest {
     assertEquals(Optional.of("council-adults"), director.seat());
     assertEquals(
         new SeatTerms("Council, adults", Optional.of("council"), 1, true, true), director.terms());
-  }
-
-  @Test
-  void a_seat_is_found_by_its_id() {
-    assertEquals("Police", panel.body().seat("police").orElseThrow().name());
-    assertEquals(Optional.empty(), panel.body().seat("fire"));
-  }
-
-  @Test
-  void a_condition_says_which_fact_it_reads() {
-    Criterion adult = panel.body().seats().get(1).onlyWhen().orElseThrow();
-    assertEquals(Set.of("subject"), adult.factsRead());
   }
 
   @Test

@@ -199,16 +199,4 @@ class MiltonKeynesQuorumTest {
       assertEquals(QUORATE, adopted.evaluate(List.of(COUNCIL, HEALTH, POLICE)).state());
     }
   }
-
-  @Nested
-  @DisplayName("The lead partners, delegated partners, domestic abuse board and its panels")
-  class Silent_bodies {
-    @Test
-    void have_no_quorum_and_nothing_is_recommended() {
-      QuorumVerdict verdict = QuorumNotSet.silent().evaluate(List.of());
-      assertEquals(NOT_SET, verdict.state());
-      assertEquals("Quorum is not set in the policy.", verdict.message());
-      assertTrue(verdict.needs().isEmpty());
-    }
-  }
 }

@@ -33,8 +33,8 @@ class MinimumGapTest {
     MinimumGap rule = new MinimumGap(hours(48));
     AtInstant sent = at("Mon 2 Mar 2026 10:00");
 
-    assertTrue(rule.tooSoon(sent, at("Wed 4 Mar 2026 9:59"), ENGLAND_AND_WALES));
-    assertFalse(rule.tooSoon(sent, at("Wed 4 Mar 2026 10:00"), ENGLAND_AND_WALES));
+    assertTrue(tooSoon(rule, sent, at("Wed 4 Mar 2026 9:59")));
+    assertFalse(tooSoon(rule, sent, at("Wed 4 Mar 2026 10:00")));
     assertEquals(day("Wed 4 Mar 2026"), rule.earliest(sent, ENGLAND_AND_WALES));
   }
 
@@ -57,10 +57,8 @@ class MinimumGapTest {
       LocalDate first = rule.latestFirst(second, ENGLAND_AND_WALES);
 
       String context = gap.displayText() + " before " + second;
-      assertFalse(rule.tooSoon(new OnDate(first), new OnDate(second), ENGLAND_AND_WALES), context);
-      assertTrue(
-          rule.tooSoon(new OnDate(first.plusDays(1)), new OnDate(second), ENGLAND_AND_WALES),
-          context);
+      assertFalse(tooSoon(rule, new OnDate(first), new OnDate(second)), context);
+      assertTrue(tooSoon(rule, new OnDate(first.plusDays(1)), new OnDate(second)), context);
     }
   }
 
@@ -71,5 +69,9 @@ class MinimumGapTest {
     assertEquals(
         rule.earliest(on("Fri 20 Mar 2026"), ENGLAND_AND_WALES),
         rule.earliest(on("Sun 22 Mar 2026"), ENGLAND_AND_WALES));
+  }
+
+  private static boolean tooSoon(MinimumGap rule, EventTime first, EventTime second) {
+    return rule.gap().from(first, ENGLAND_AND_WALES).tooEarly(second);
   }
 }

@@ -44,10 +44,7 @@ public class CaseVisibilityFilterTest {
   private static final Owner POLICE = new Owner.HolderOf("inspector", "the Inspector");
 
   private static final CaseScenario BOTH_ASKED =
-      CaseScenario.referred(
-          CaseScenario.blank(
-              Northshire.version(1, day("Thu 1 Jan 2026"), blind()), "Mon 2 Mar 2026 9:00"),
-          false);
+      CaseScenario.referredUnder(Northshire.first(blind()));
 
   /** A version in which the holder of this post is the business unit. */
   public static Framework runBy(String post, int version, String from) {

@@ -32,26 +32,14 @@ class RecurringDeadlinesTest {
             new Recurrence(new Months(1, false), fromTheLast),
             PathwayFixtures.REFERRAL,
             Optional.of("sign-off"));
-    return CaseScenario.referred(
-        CaseScenario.blank(
-            TimeLimitFixtures.framework(
-                PathwayFixtures.duty(
-                        "meeting",
-                        "Panel met",
-                        "NS-D-01",
-                        PathwayFixtures.DIRECTOR,
-                        StepGuard.none())
-                    .by(TimeLimitFixtures.limit("NS-D-02", again))
-                    .step(),
-                PathwayFixtures.duty(
-                        "sign-off",
-                        "Signed off",
-                        "NS-D-03",
-                        PathwayFixtures.DIRECTOR,
-                        StepGuard.none())
-                    .step()),
-            "Mon 2 Mar 2026 9:00"),
-        false);
+    return CaseScenario.referredWith(
+        PathwayFixtures.duty(
+                "meeting", "Panel met", "NS-D-01", PathwayFixtures.DIRECTOR, StepGuard.none())
+            .by(TimeLimitFixtures.limit("NS-D-02", again))
+            .step(),
+        PathwayFixtures.duty(
+                "sign-off", "Signed off", "NS-D-03", PathwayFixtures.DIRECTOR, StepGuard.none())
+            .step());
   }
 
   private static List<StepDeadline> deadlines(Assessment at) {

@@ -1,5 +1,6 @@
 package org.candour.engine.cases;
 
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.corrects;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.fullPanel;
@@ -32,14 +33,12 @@ class EventOrderValidatorTest {
   class A_report {
     @Test
     void of_a_decision_before_the_referral_is_refused() {
-      assertEquals(
-          List.of(
-              "“What happens next” cannot be before the referral, which was on 2 March"
-                  + " 2026 at 9am. You entered 27 February 2026 at 2pm."),
-          CaseScenario.messages(
-              returned
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefusedToReport(at("Fri 27 Feb 2026 14:00"), decides("review", fullPanel()))));
+      assertMessages(
+          returned
+              .by(PeopleFixtures.MANAGER)
+              .isRefusedToReport(at("Fri 27 Feb 2026 14:00"), decides("review", fullPanel())),
+          "“What happens next” cannot be before the referral, which was on 2 March"
+              + " 2026 at 9am. You entered 27 February 2026 at 2pm.");
     }
 
     @Test

@@ -73,10 +73,7 @@ public final class BodyParser {
   }
 
   private static String name(String id, YamlNode node) {
-    return node instanceof YamlNode.Keys keys
-            && keys.at("name").orElse(node) instanceof YamlNode.Text text
-        ? text.text()
-        : id;
+    return node.textAt("name").orElse(id);
   }
 
   private BusinessRules business(YamlSection section, YamlSection body) {

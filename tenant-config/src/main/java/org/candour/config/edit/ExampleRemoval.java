@@ -145,6 +145,6 @@ public record ExampleRemoval(String yaml, Set<String> gone, List<String> rows) {
         .sorted((row, other) -> places.indexOf(other) - places.indexOf(row))
         .forEach(row -> edits.add(new YamlEdit.Remove(row)));
     gone.forEach(id -> edits.add(new YamlEdit.Remove(EXAMPLES + "." + id)));
-    return YamlEdits.below(EXAMPLES, yaml, edits);
+    return BatchEditor.apply(layout, edits);
   }
 }

@@ -3,9 +3,7 @@ package org.candour.config.edit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
@@ -44,11 +42,6 @@ public final class YamlEdits {
     return List.copyOf(all);
   }
 
-  /** Applies the edits that {@link #between} computed, without parsing the whole text for each. */
-  public static String applyAll(YamlLayout layout, List<YamlEdit> edits) {
-    return BatchEditor.apply(layout, edits);
-  }
-
   /** Applies the edits in order. */
   public static String apply(String yaml, List<YamlEdit> edits) {
     String changed = yaml;
@@ -56,57 +49,6 @@ public final class YamlEdits {
       changed = edit.applyTo(changed);
     }
     return changed;
-  }
-
-  /**
-   * Applies each edit to the text of its own section only, to avoid reparsing a long document for
-   * every edit.
-   *
-   * @param above the top-level key that contains the sections
-   */
-  public static String below(String above, String yaml, List<YamlEdit> edits) {
-    YamlLayout layout =
-        YamlLayout.of(yaml)
-            .orElseThrow(() -> new IllegalArgumentException("the text cannot be read"));
-    Map<String, List<YamlEdit>> byPart = new LinkedHashMap<>();
-    for (YamlEdit edit : edits) {
-      byPart.computeIfAbsent(part(above, layout, edit), at -> new ArrayList<>()).add(edit);
-    }
-    String changed = yaml;
-    // Work backwards, so that the offsets of earlier sections stay valid.
-    for (YamlSpan part : parts(above, layout)) {
-      List<YamlEdit> yamlEdits = byPart.getOrDefault(part.path(), List.of());
-      int line = yaml.lastIndexOf('\n', part.start()) + 1;
-      int end = yaml.indexOf('\n', part.to());
-      if (!yamlEdits.isEmpty()) {
-        String alone = above + ":\n";
-        String now = apply(alone + yaml.substring(line, end < 0 ? yaml.length() : end), yamlEdits);
-        changed =
-            changed.substring(0, line)
-                + now.substring(alone.length()).stripTrailing()
-                + (end < 0 ? "" : changed.substring(end));
-      }
-    }
-    return apply(changed, byPart.getOrDefault("", List.of()));
-  }
-
-  private static List<YamlSpan> parts(String above, YamlLayout layout) {
-    List<YamlSpan> all = new ArrayList<>(layout.has(above) ? layout.at(above).parts() : List.of());
-    Collections.reverse(all);
-    return all;
-  }
-
-  /**
-   * Returns the path of the section that contains the edit and starts on its own line; empty if
-   * there is none.
-   */
-  private static String part(String above, YamlLayout layout, YamlEdit edit) {
-    return parts(above, layout).stream()
-        .filter(yamlSpan -> beginsALine(layout.yaml(), yamlSpan))
-        .map(YamlSpan::path)
-        .filter(at -> PolicyPath.of(edit.affectedPath()).isBelow(PolicyPath.of(at)))
-        .findFirst()
-        .orElse("");
   }
 
   private static boolean beginsALine(String yaml, YamlSpan part) {
@@ -210,6 +152,9 @@ public final class YamlEdits {
 
   /** Returns a document with one key set, whether or not its section has it yet. */
   public static String set(String yaml, PolicyPath path, Object value) {
-    return YamlLayout.of(yaml).orElseThrow().editToSet(path, value).applyTo(yaml);
+    return YamlLayout.of(yaml)
+        .orElseThrow(() -> new IllegalArgumentException("the text cannot be read"))
+        .editToSet(path, value)
+        .applyTo(yaml);
   }
 }

@@ -172,9 +172,7 @@ public final class YamlLayout {
     int from = offsetOf(event.getStartMark());
     int to = offsetOf(event.getEndMark());
     if (event instanceof CollectionStartEvent start) {
-      return start instanceof MappingStartEvent
-          ? keys(start, path, key, from, events)
-          : items(start, path, key, from, events);
+      return collection(start, path, key, events);
     }
     ScalarEvent text = (ScalarEvent) event;
     ScalarStyle style = text.getScalarStyle();
@@ -185,57 +183,31 @@ public final class YamlLayout {
         path, key, from, end, within, YamlSpan.Kind.TEXT, style, text.getValue(), List.of());
   }
 
-  private YamlSpan keys(
-      CollectionStartEvent start,
-      String path,
-      Optional<YamlSpan.Key> key,
-      int from,
-      Iterator<Event> events) {
-    List<YamlSpan> parts = new ArrayList<>();
-    Event event = next(events);
-    while (event instanceof ScalarEvent name) {
-      YamlSpan.Key keySpan =
-          new YamlSpan.Key(
-              name.getValue(), offsetOf(name.getStartMark()), offsetOf(name.getEndMark()));
-      String below = path.isEmpty() ? keySpan.name() : path + "." + keySpan.name();
-      parts.add(part(next(events), below, Optional.of(keySpan), start.isFlow(), events));
-      event = next(events);
-    }
-    return closed(start, path, key, from, YamlSpan.Kind.KEYS, parts, event);
-  }
-
-  private YamlSpan items(
-      CollectionStartEvent start,
-      String path,
-      Optional<YamlSpan.Key> key,
-      int from,
-      Iterator<Event> events) {
+  private YamlSpan collection(
+      CollectionStartEvent start, String path, Optional<YamlSpan.Key> key, Iterator<Event> events) {
+    boolean mapping = start instanceof MappingStartEvent;
     List<YamlSpan> parts = new ArrayList<>();
     Event event = next(events);
     while (!(event instanceof CollectionEndEvent)) {
-      String below = path + "[" + parts.size() + "]";
-      parts.add(part(event, below, Optional.empty(), start.isFlow(), events));
+      if (mapping) {
+        String name = ((ScalarEvent) event).getValue();
+        YamlSpan.Key keySpan =
+            new YamlSpan.Key(name, offsetOf(event.getStartMark()), offsetOf(event.getEndMark()));
+        String below = path.isEmpty() ? name : path + "." + name;
+        parts.add(part(next(events), below, Optional.of(keySpan), start.isFlow(), events));
+      } else {
+        String below = path + "[" + parts.size() + "]";
+        parts.add(part(event, below, Optional.empty(), start.isFlow(), events));
+      }
       event = next(events);
     }
-    return closed(start, path, key, from, YamlSpan.Kind.ITEMS, parts, event);
-  }
-
-  /**
-   * Ends a block collection at its last child, because the parser's end mark is after any trailing
-   * comments.
-   */
-  private YamlSpan closed(
-      CollectionStartEvent start,
-      String path,
-      Optional<YamlSpan.Key> key,
-      int from,
-      YamlSpan.Kind kind,
-      List<YamlSpan> parts,
-      Event end) {
+    int from = offsetOf(start.getStartMark());
+    // A block ends at its last child, because the parser's end mark is after any trailing comments.
     int to =
         start.isFlow() || parts.isEmpty()
-            ? offsetOf(end.getEndMark())
+            ? offsetOf(event.getEndMark())
             : parts.get(parts.size() - 1).to();
+    YamlSpan.Kind kind = mapping ? YamlSpan.Kind.KEYS : YamlSpan.Kind.ITEMS;
     return new YamlSpan(path, key, from, to, start.isFlow(), kind, ScalarStyle.PLAIN, "", parts);
   }
 

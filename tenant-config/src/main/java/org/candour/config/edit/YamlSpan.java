@@ -45,11 +45,6 @@ record YamlSpan(
     return kind == Kind.KEYS;
   }
 
-  /** Returns whether this is a block scalar ({@code |} or {@code >}). */
-  boolean block() {
-    return style == ScalarStyle.LITERAL || style == ScalarStyle.FOLDED;
-  }
-
   /** Returns the start offset, including the key if there is one. */
   int start() {
     return key.map(Key::from).orElse(from);

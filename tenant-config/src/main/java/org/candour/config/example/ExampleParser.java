@@ -97,20 +97,13 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
     Optional<String> at = Optional.of(example);
     while (at.isPresent() && seen.add(at.get())) {
       Optional<YamlNode> node = at.flatMap(examples::at);
-      Optional<String> review = node.flatMap(n -> textAt(n, "review"));
+      Optional<String> review = node.flatMap(n -> n.textAt("review"));
       if (review.isPresent()) {
         return review;
       }
-      at = node.flatMap(n -> textAt(n, "from"));
+      at = node.flatMap(n -> n.textAt("from"));
     }
     return Optional.empty();
-  }
-
-  private static Optional<String> textAt(YamlNode node, String key) {
-    return node instanceof YamlNode.Keys keys
-            && keys.at(key).orElse(keys) instanceof YamlNode.Text text
-        ? Optional.of(text.text())
-        : Optional.empty();
   }
 
   private List<Appointment> people(YamlSection section) {

@@ -136,6 +136,7 @@ final class ExampleRun {
       Map<LocalDate, String> closures = new HashMap<>();
       days.forEach(day -> closures.put(day, "Office closed"));
       calendar = calendar.withClosures(calendar.name(), calendar.version() + 1, closures);
+      lastAssessment = Optional.empty();
     }
   }
 
@@ -221,7 +222,7 @@ final class ExampleRun {
 
   /** Submits events to the engine and appends them to the case journal if they are accepted. */
   Ruling submit(ExampleAction action, String by, List<JournalEvent> events) {
-    Ruling ruling = Engine.validate(caseFile(), proposal(action, by, events));
+    Ruling ruling = Engine.validate(caseFile(), status(), proposal(action, by, events));
     if (ruling instanceof Ruling.Admitted admitted) {
       journal.addAll(admitted.entries());
       lastAssessment = Optional.empty();

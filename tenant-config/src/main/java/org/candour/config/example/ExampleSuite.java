@@ -3,7 +3,6 @@ package org.candour.config.example;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,13 +56,6 @@ public final class ExampleSuite {
   /** Returns the examples in document order. */
   public List<Example> all() {
     return List.copyOf(byId.values());
-  }
-
-  /** Returns the ids of the rules that the examples cover. */
-  public Set<String> rules() {
-    Set<String> rules = new LinkedHashSet<>();
-    byId.values().forEach(example -> rules.addAll(example.rules()));
-    return rules;
   }
 
   /**

@@ -1,9 +1,7 @@
 package org.candour.config.lint;
 
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError;
-import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.config.error.FrameworkError.Kind;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -14,19 +12,12 @@ import org.candour.domain.pathway.Step;
  * Reports {@code appoints} where it could not work, and a step for a per-review post in a review
  * that never appoints to it.
  */
-final class AppointingStepCheck implements SemanticChecks.Check {
+final class AppointingStepCheck implements SemanticChecks.StepCheck {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) -> {
-          String path = StepTraversal.path(review, step);
-          return Stream.concat(
-              findConflict(framework, review, step).stream()
-                  .map(conflict -> Violation.conflict(path, "appoints", conflict)),
-              neverAppointed(framework, review, step).stream()
-                  .map(why -> Violation.atKey(path, "who", FrameworkError.Kind.NOBODY_OWNS, why)));
-        });
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    findConflict(framework, review, step).ifPresent(with -> found.conflict("appoints", with));
+    neverAppointed(framework, review, step)
+        .ifPresent(why -> found.at("who", Kind.NOBODY_OWNS, why));
   }
 
   private static Optional<String> findConflict(Framework framework, ReviewType review, Step step) {

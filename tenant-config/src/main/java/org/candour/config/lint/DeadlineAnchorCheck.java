@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
@@ -20,27 +19,19 @@ import org.candour.domain.pathway.TimeLimitShape;
  * Reports a time limit that can never start: it counts from a fact that is not a date, from the
  * step itself, from a later step, or from a meeting of a body that the case never goes to.
  */
-final class DeadlineAnchorCheck implements SemanticChecks.Check {
+final class DeadlineAnchorCheck implements SemanticChecks.StepCheck {
   private static final List<String> KEYS = List.of("of", "before", "earliest of", "by");
 
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) ->
-            StepTraversal.limits(
-                step,
-                (number, limit) ->
-                    limit.shape().anchors().stream()
-                        .flatMap(DeadlineAnchor::parts)
-                        .flatMap(
-                            anchor ->
-                                findProblem(framework, review, step, limit.shape(), anchor)
-                                    .stream())
-                        .map(
-                            why ->
-                                StepTraversal.violationInLimit(
-                                    review, step, number, KEYS, Kind.ANCHOR_NEVER_GIVES, why))));
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    StepTraversal.limits(
+        step,
+        (number, limit) ->
+            limit.shape().anchors().stream()
+                .flatMap(DeadlineAnchor::parts)
+                .flatMap(
+                    anchor -> findProblem(framework, review, step, limit.shape(), anchor).stream())
+                .forEach(why -> found.inLimit(number, KEYS, Kind.ANCHOR_NEVER_GIVES, why)));
   }
 
   private static Optional<String> findProblem(

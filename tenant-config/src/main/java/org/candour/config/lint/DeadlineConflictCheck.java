@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
@@ -28,29 +27,18 @@ import org.candour.domain.time.WorkingCalendar;
  * <p>Both are counted from the same Monday, with no bank holidays. A date given in the referral is
  * on or before that Monday, so a limit counted from it can end earlier but never later.
  */
-final class DeadlineConflictCheck implements SemanticChecks.Check {
+final class DeadlineConflictCheck implements SemanticChecks.StepCheck {
   private static final LocalDate MONDAY = LocalDate.of(2001, 1, 1);
   private static final WorkingCalendar ORDINARY =
       new WorkingCalendar("no bank holidays", 1, Map.of(), LocalDate.MAX);
   private static final String REFERRAL = "referral";
 
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return framework.pathways().stream()
-        .flatMap(
-            review ->
-                review.steps().stream()
-                    .flatMap(step -> new Clocks(review).clashes(step))
-                    .map(conflict -> found(review, conflict)));
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    new Clocks(review)
+        .clashes(step)
+        .forEach(why -> found.at("limits", Kind.CLOCKS_CLASH, step.name(), why));
   }
-
-  private static Violation found(ReviewType review, Conflict conflict) {
-    String path = StepTraversal.path(review, conflict.step());
-    return Violation.atKey(
-        path, "limits", Kind.CLOCKS_CLASH, conflict.step().name(), conflict.why());
-  }
-
-  private record Conflict(Step step, String why) {}
 
   /** The last day that a chain of time limits allows, and a description of the chain. */
   private record End(LocalDate day, String text) {
@@ -64,7 +52,7 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
    */
   private record Clocks(ReviewType review) {
 
-    Stream<Conflict> clashes(Step step) {
+    Stream<String> clashes(Step step) {
       Map<String, End> own = new HashMap<>();
       Set<String> seen = new HashSet<>(Set.of(step.id()));
       StepTraversal.deadlines(step)
@@ -76,8 +64,7 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
                   .flatMap(after -> review.step(after.step()).stream())
                   .map(before -> ends(before, seen)));
       return Stream.concat(opensTooLate(step, own), chains.flatMap(chain -> cross(own, chain)))
-          .distinct()
-          .map(why -> new Conflict(step, why));
+          .distinct();
     }
 
     private Stream<String> cross(Map<String, End> own, Map<String, End> chained) {

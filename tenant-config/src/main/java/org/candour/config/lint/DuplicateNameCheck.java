@@ -1,13 +1,11 @@
 package org.candour.config.lint;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 
 /**
@@ -16,34 +14,24 @@ import org.candour.domain.framework.Framework;
  */
 final class DuplicateNameCheck implements SemanticChecks.Check {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return Stream.concat(
-        duplicates(
-            Stream.of(bodies(framework), agencies(framework), posts(framework)).flatMap(n -> n)),
-        Stream.concat(duplicates(facts(framework)), duplicates(reviews(framework))));
+  public void check(Framework framework, Violations found) {
+    Stream<Named> parties =
+        Stream.of(bodies(framework), agencies(framework), posts(framework)).flatMap(names -> names);
+    for (Stream<Named> names : List.of(parties, facts(framework), reviews(framework))) {
+      Map<String, Named> first = new HashMap<>();
+      for (Named named : names.toList()) {
+        Named other = first.putIfAbsent(named.name().strip().toLowerCase(Locale.UK), named);
+        if (other != null
+            && !(other.part().equals(named.part()) && other.id().equals(named.id()))) {
+          found
+              .in(named.part() + "." + named.id())
+              .add(Kind.SAME_NAME, named.name(), describe(other), describe(named));
+        }
+      }
+    }
   }
 
   private record Named(String name, String part, String id, String kind) {}
-
-  private static Stream<Violation> duplicates(Stream<Named> all) {
-    Map<String, Named> first = new HashMap<>();
-    List<Violation> found = new ArrayList<>();
-    all.forEach(
-        named -> {
-          Named other = first.putIfAbsent(named.name().strip().toLowerCase(Locale.UK), named);
-          if (other != null
-              && !(other.part().equals(named.part()) && other.id().equals(named.id()))) {
-            found.add(
-                Violation.at(
-                    named.part() + "." + named.id(),
-                    Kind.SAME_NAME,
-                    named.name(),
-                    describe(other),
-                    describe(named)));
-          }
-        });
-    return found.stream();
-  }
 
   private static String describe(Named named) {
     return named.kind() + " “" + named.id() + "”";

@@ -1,8 +1,7 @@
 package org.candour.config.lint;
 
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.EndorsementOutcome.Effect;
@@ -16,57 +15,36 @@ import org.candour.domain.pathway.Step;
  * <p>Silence needs a deadline and a matching outcome, which must not substitute another decision. A
  * limit on returns needs both an outcome that returns the decision and one that does not.
  */
-final class EndorsementSilenceCheck implements SemanticChecks.Check {
-  @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) ->
-            step instanceof Step.Endorsement endorsement
-                ? Stream.concat(silence(review, endorsement), returns(review, endorsement))
-                : Stream.empty());
-  }
+final class EndorsementSilenceCheck implements SemanticChecks.StepCheck {
+  private static final String NONE_PASSES = "no outcome that lets the review continue";
+  private static final String NONE_RETURNS = "no outcome that sends the decision back";
 
-  private static Stream<Violation> silence(ReviewType review, Step.Endorsement endorsement) {
-    if (endorsement.silence() != NoResponseRule.AGREES
-        && endorsement.silence() != NoResponseRule.REFUSES) {
-      return Stream.empty();
+  @Override
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    if (!(step instanceof Step.Endorsement endorsement)) {
+      return;
     }
     boolean agrees = endorsement.silence() == NoResponseRule.AGREES;
-    String message = "silence means: " + (agrees ? "agrees" : "refuses");
-    if (endorsement.deemedOutcome().isEmpty()) {
-      String none =
-          agrees
-              ? "no outcome that lets the review continue"
-              : "no outcome that sends the decision back";
-      return Stream.of(found(review, endorsement, "silence means", message, none));
-    }
-    if (endorsement.deemedOutcome().flatMap(EndorsementOutcome::instead).isPresent()) {
-      return Stream.of(found(review, endorsement, "silence means", message, "decides instead"));
-    }
-    return StepTraversal.deadlines(endorsement).findAny().isPresent()
-        ? Stream.empty()
-        : Stream.of(found(review, endorsement, "silence means", message, "no deadline"));
-  }
-
-  private static Stream<Violation> returns(ReviewType review, Step.Endorsement endorsement) {
-    if (endorsement.returns().isEmpty()) {
-      return Stream.empty();
+    if (agrees || endorsement.silence() == NoResponseRule.REFUSES) {
+      String setting = "silence means: " + (agrees ? "agrees" : "refuses");
+      silenceConflict(endorsement, agrees)
+          .ifPresent(with -> found.at("silence means", Kind.NOT_TOGETHER, setting, with));
     }
     long back = endorsement.outcomes().stream().filter(o -> o.effect() == Effect.RETURNS).count();
-    if (back > 0 && back < endorsement.outcomes().size()) {
-      return Stream.empty();
+    if (endorsement.returns().isPresent() && (back == 0 || back == endorsement.outcomes().size())) {
+      found.conflict("returns", back == 0 ? NONE_RETURNS : NONE_PASSES);
     }
-    String none =
-        back == 0
-            ? "no outcome that sends the decision back"
-            : "no outcome that lets the review continue";
-    return Stream.of(found(review, endorsement, "returns", "returns", none));
   }
 
-  private static Violation found(
-      ReviewType review, Step step, String key, String message, String otherwise) {
-    String path = StepTraversal.path(review, step);
-    return Violation.atKey(path, key, Kind.NOT_TOGETHER, message, otherwise);
+  private static Optional<String> silenceConflict(Step.Endorsement endorsement, boolean agrees) {
+    if (endorsement.deemedOutcome().isEmpty()) {
+      return Optional.of(agrees ? NONE_PASSES : NONE_RETURNS);
+    }
+    if (endorsement.deemedOutcome().flatMap(EndorsementOutcome::instead).isPresent()) {
+      return Optional.of("decides instead");
+    }
+    return StepTraversal.deadlines(endorsement).findAny().isPresent()
+        ? Optional.empty()
+        : Optional.of("no deadline");
   }
 }

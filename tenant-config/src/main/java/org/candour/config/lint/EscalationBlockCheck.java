@@ -1,13 +1,11 @@
 package org.candour.config.lint;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepMatcher;
@@ -19,59 +17,53 @@ import org.candour.domain.pathway.StepMatcher;
  */
 final class EscalationBlockCheck implements SemanticChecks.Check {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return framework.escalationPaths().values().stream()
-        .flatMap(
-            path ->
-                IntStream.range(0, path.blocks().size())
-                    .boxed()
-                    .flatMap(i -> of(framework, path, i)));
-  }
-
-  private static Stream<Violation> of(
-      Framework framework, EscalationPath escalationPath, int number) {
-    EscalationPath.Block block = escalationPath.blocks().get(number);
-    String path = "ladders." + escalationPath.id() + ".blocks";
-    List<Violation> steps = new ArrayList<>();
-    for (StepMatcher matcher : block.moves()) {
-      if (reviewsUsing(framework, escalationPath)
-          .noneMatch(review -> StepTraversal.has(review, matcher))) {
-        steps.add(found(path, number, "steps", Kind.DANGLING, danglingStepArguments(matcher)));
-      }
-      boolean blocksItself =
-          reviewsUsing(framework, escalationPath)
-              .flatMap(review -> review.step(matcher.step()).stream())
-              .anyMatch(step -> escalatesTo(step, escalationPath));
-      if (blocksItself) {
-        steps.add(
-            found(
-                path,
-                number,
-                "steps",
-                Kind.NOT_TOGETHER,
-                List.of("blocks: " + matcher.step(), "if they disagree: " + escalationPath.id())));
+  public void check(Framework framework, Violations found) {
+    for (EscalationPath path : framework.escalationPaths().values()) {
+      for (int i = 0; i < path.blocks().size(); i++) {
+        checkBlock(framework, path, i, found.in("ladders." + path.id()));
       }
     }
-    Stream<Violation> unknownOpeners =
-        block.openedBy().stream()
-            .filter(by -> !isOnAnyLevel(escalationPath, by.code()))
-            .map(
-                by ->
-                    found(
-                        path,
-                        number,
-                        "opened by",
-                        Kind.DANGLING,
-                        List.of("stage of this escalation route for", by.name())));
-    return Stream.concat(steps.stream(), unknownOpeners);
   }
 
-  private static List<String> danglingStepArguments(StepMatcher matcher) {
-    return List.of(
-        "step in a review that uses this escalation route",
-        matcher.outcomes().isEmpty()
-            ? matcher.step()
-            : matcher.step() + ": " + String.join(", ", matcher.outcomes()));
+  private static void checkBlock(
+      Framework framework, EscalationPath path, int number, Violations found) {
+    EscalationPath.Block block = path.blocks().get(number);
+    List<String> steps = places(number, "steps");
+    for (StepMatcher matcher : block.moves()) {
+      if (reviewsUsing(framework, path).noneMatch(review -> StepTraversal.has(review, matcher))) {
+        String outcomes =
+            matcher.outcomes().isEmpty() ? "" : ": " + String.join(", ", matcher.outcomes());
+        found.atOneOf(
+            steps,
+            Kind.DANGLING,
+            "step in a review that uses this escalation route",
+            matcher.step() + outcomes);
+      }
+      boolean blocksItself =
+          reviewsUsing(framework, path)
+              .flatMap(review -> review.step(matcher.step()).stream())
+              .anyMatch(step -> escalatesTo(step, path));
+      if (blocksItself) {
+        found.atOneOf(
+            steps,
+            Kind.NOT_TOGETHER,
+            "blocks: " + matcher.step(),
+            "if they disagree: " + path.id());
+      }
+    }
+    for (Owner by : block.openedBy()) {
+      if (!isOnAnyLevel(path, by.code())) {
+        found.atOneOf(
+            places(number, "opened by"),
+            Kind.DANGLING,
+            "stage of this escalation route for",
+            by.name());
+      }
+    }
+  }
+
+  private static List<String> places(int number, String key) {
+    return List.of("blocks[" + number + "]." + key, "blocks." + key, "blocks");
   }
 
   private static Stream<ReviewType> reviewsUsing(Framework framework, EscalationPath path) {
@@ -88,11 +80,5 @@ final class EscalationBlockCheck implements SemanticChecks.Check {
     return path.levels().stream()
         .flatMap(level -> level.routes().stream())
         .anyMatch(route -> route.owner().code().equals(code));
-  }
-
-  private static Violation found(
-      String path, int number, String key, Kind kind, List<String> arguments) {
-    return new Violation(
-        List.of(path + "[" + number + "]." + key, path + "." + key, path), kind, arguments);
   }
 }

@@ -4,10 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.EscalationPath;
 
@@ -17,47 +14,35 @@ import org.candour.domain.pathway.EscalationPath;
  */
 final class EscalationLevelsCheck implements SemanticChecks.Check {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return framework.escalationPaths().values().stream()
-        .flatMap(path -> Stream.concat(openEnded(path), repeatedLevels(path)));
-  }
-
-  private static Stream<Violation> openEnded(EscalationPath path) {
-    List<EscalationPath.EscalationLevel> levels = path.levels();
-    if (levels.isEmpty()) {
-      return Stream.of(found(path, "", Kind.LADDER_ENDS_OPEN, "it has no stages"));
+  public void check(Framework framework, Violations found) {
+    for (EscalationPath path : framework.escalationPaths().values()) {
+      Violations inPath = found.in("ladders." + path.id());
+      List<EscalationPath.EscalationLevel> levels = path.levels();
+      int last = levels.size() - 1;
+      if (levels.isEmpty()) {
+        inPath.at("rungs", Kind.LADDER_ENDS_OPEN, path.name(), "it has no stages");
+      } else if (levels.get(last).routes().stream()
+          .allMatch(route -> route.onlyWhen().isPresent())) {
+        inPath.at(
+            "rungs[" + last + "]",
+            Kind.LADDER_ENDS_OPEN,
+            path.name(),
+            "its last stage only applies to some cases");
+      }
+      Set<List<EscalationPath.Route>> seen = new HashSet<>();
+      for (int i = 0; i <= last; i++) {
+        if (!seen.add(levels.get(i).routes())) {
+          inPath.at(
+              "rungs[" + i + "]",
+              Kind.RUNG_REPEATS,
+              path.name(),
+              "“" + ownerNames(levels.get(i)) + "”");
+        }
+      }
     }
-    int last = levels.size() - 1;
-    return levels.get(last).routes().stream().anyMatch(route -> route.onlyWhen().isEmpty())
-        ? Stream.empty()
-        : Stream.of(
-            found(
-                path,
-                "[" + last + "]",
-                Kind.LADDER_ENDS_OPEN,
-                "its last stage only applies to some cases"));
-  }
-
-  private static Stream<Violation> repeatedLevels(EscalationPath path) {
-    Set<List<EscalationPath.Route>> seen = new HashSet<>();
-    return IntStream.range(0, path.levels().size())
-        .filter(i -> !seen.add(path.levels().get(i).routes()))
-        .mapToObj(
-            i ->
-                found(
-                    path,
-                    "[" + i + "]",
-                    Kind.RUNG_REPEATS,
-                    "“" + ownerNames(path.levels().get(i)) + "”"));
   }
 
   private static String ownerNames(EscalationPath.EscalationLevel level) {
     return level.routes().stream().map(r -> r.owner().name()).collect(Collectors.joining(" or "));
-  }
-
-  private static Violation found(
-      EscalationPath escalationPath, String level, Kind kind, String why) {
-    String path = "ladders." + escalationPath.id();
-    return Violation.atKey(path, "rungs" + level, kind, escalationPath.name(), why);
   }
 }

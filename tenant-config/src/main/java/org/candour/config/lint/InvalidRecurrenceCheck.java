@@ -2,34 +2,28 @@ package org.candour.config.lint;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 
 /**
  * Reports a recurring step that cannot recur: a decision, an endorsement, a step that each agency
  * answers once, or a step whose {@code until} names itself.
  */
-final class InvalidRecurrenceCheck implements SemanticChecks.Check {
+final class InvalidRecurrenceCheck implements SemanticChecks.StepCheck {
   private static final List<String> KEYS = List.of("every", "until");
 
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) ->
-            StepTraversal.limits(
-                step,
-                (number, limit) ->
-                    step.recurrence().filter(again -> limit.shape().equals(again)).stream()
-                        .flatMap(again -> findConflict(step, again.until()).stream())
-                        .map(
-                            why ->
-                                StepTraversal.violationInLimit(
-                                    review, step, number, KEYS, Kind.NOT_TOGETHER, "every", why))));
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    StepTraversal.limits(
+        step,
+        (number, limit) ->
+            step.recurrence()
+                .filter(again -> limit.shape().equals(again))
+                .flatMap(again -> findConflict(step, again.until()))
+                .ifPresent(why -> found.inLimit(number, KEYS, Kind.NOT_TOGETHER, "every", why)));
   }
 
   private static Optional<String> findConflict(Step step, Optional<String> until) {

@@ -1,8 +1,6 @@
 package org.candour.config.lint;
 
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -13,22 +11,14 @@ import org.candour.domain.pathway.StepGuard;
  * Reports {@code only who answered} where the step, or the earlier step it names, is not answered
  * separately by each agency.
  */
-final class OnlyWhoAnsweredCheck implements SemanticChecks.Check {
-  private static final String KEY = "only who answered";
+final class OnlyWhoAnsweredCheck implements SemanticChecks.StepCheck {
 
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) ->
-            step.guard().answered().stream()
-                .flatMap(how -> findConflict(review, step, how).stream())
-                .limit(1)
-                .map(
-                    why -> {
-                      String path = StepTraversal.path(review, step);
-                      return Violation.conflict(path, KEY, why);
-                    }));
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    step.guard().answered().stream()
+        .flatMap(how -> findConflict(review, step, how).stream())
+        .findFirst()
+        .ifPresent(with -> found.conflict("only who answered", with));
   }
 
   private static Optional<String> findConflict(ReviewType review, Step step, StepGuard.After how) {

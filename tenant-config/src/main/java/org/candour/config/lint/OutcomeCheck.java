@@ -3,65 +3,38 @@ package org.candour.config.lint;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 
 /** Reports each {@link PolicyGap}, a step that an ending drops, and a review that cannot start. */
-final class OutcomeCheck implements SemanticChecks.Check {
+final class OutcomeCheck implements SemanticChecks.StepCheck {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) ->
-            Stream.of(gaps(review, step), dropped(review, step), opening(framework, review, step))
-                .flatMap(found -> found));
-  }
-
-  private static Stream<Violation> gaps(ReviewType review, Step step) {
-    String path = StepTraversal.path(review, step);
-    return PolicyGap.in(review).stream()
-        .filter(gap -> gap.step().id().equals(step.id()))
-        .map(
-            gap ->
-                new Violation(
-                    List.of(path + gap.option().map(".options."::concat).orElse(""), path),
-                    Kind.GAP,
-                    List.of(gap.problem(), gap.remedy())));
-  }
-
-  private static Stream<Violation> dropped(ReviewType review, Step step) {
-    return UnreachableSteps.dropped(review, step).stream()
-        .map(
-            finding ->
-                Violation.at(
-                    StepTraversal.path(review, step),
-                    Kind.DROPPED_WHEN_CLOSED,
-                    step.name(),
-                    finding.why()));
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    for (PolicyGap gap : PolicyGap.in(review)) {
+      if (gap.step().id().equals(step.id())) {
+        List<String> option = gap.option().map("options."::concat).stream().toList();
+        found.atFirst(option, Kind.GAP, gap.problem(), gap.remedy());
+      }
+    }
+    UnreachableSteps.dropped(review, step)
+        .ifPresent(finding -> found.add(Kind.DROPPED_WHEN_CLOSED, step.name(), finding.why()));
+    step.opens()
+        .flatMap(framework::pathway)
+        .ifPresent(next -> opening(framework, review, next, found.in("done by opening")));
   }
 
   /** Reviews that start each other could both end without either being held. */
-  private static Stream<Violation> opening(Framework framework, ReviewType review, Step step) {
-    return step.opens().flatMap(framework::pathway).stream()
-        .filter(
-            next ->
-                next.isMatter()
-                    || review.isMatter()
-                    || leadsTo(framework, next, review, new HashSet<>()))
-        .map(
-            next ->
-                Violation.at(
-                    StepTraversal.path(review, step) + ".done by opening",
-                    Kind.CANNOT_START,
-                    "“" + review.name() + "” cannot start “" + next.name() + "”",
-                    next.isMatter() || review.isMatter()
-                        ? "both must be reviews of a case"
-                        : "that leads back to it"));
+  private static void opening(
+      Framework framework, ReviewType review, ReviewType next, Violations found) {
+    String problem = "“" + review.name() + "” cannot start “" + next.name() + "”";
+    if (next.isMatter() || review.isMatter()) {
+      found.add(Kind.CANNOT_START, problem, "both must be reviews of a case");
+    } else if (leadsTo(framework, next, review, new HashSet<>())) {
+      found.add(Kind.CANNOT_START, problem, "that leads back to it");
+    }
   }
 
   private static boolean leadsTo(

@@ -1,8 +1,6 @@
 package org.candour.config.lint;
 
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
@@ -15,34 +13,26 @@ import org.candour.domain.pathway.ReviewType;
  */
 final class PaperEntriesCheck implements SemanticChecks.Check {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return framework.papers().values().stream()
-        .flatMap(
-            paper ->
-                paper.merges().stream()
-                    .flatMap(
-                        merge ->
-                            Optional.ofNullable(framework.reviews().get(paper.review())).stream()
-                                .flatMap(type -> of(type, paper, merge).stream())));
-  }
-
-  private static Optional<Violation> of(ReviewType type, Paper paper, Paper.Merge merge) {
-    String path = "papers." + paper.id();
-    Optional<Field> asked = paper.mergedField(type);
-    if (asked.isEmpty()) {
-      return Optional.of(
-          Violation.dangling(
-              path + ".entries of",
-              "question with entries in the sources of “" + paper.name() + "” called",
-              merge.question()));
+  public void check(Framework framework, Violations found) {
+    for (Paper paper : framework.papers().values()) {
+      ReviewType type = framework.reviews().get(paper.review());
+      if (type == null || paper.merges().isEmpty()) {
+        continue;
+      }
+      Paper.Merge merge = paper.merges().get();
+      Violations inPaper = found.in("papers." + paper.id());
+      Optional<Field> asked = paper.mergedField(type);
+      if (asked.isEmpty()) {
+        inPaper.dangling(
+            "entries of",
+            "question with entries in the sources of “" + paper.name() + "” called",
+            merge.question());
+      } else if (asked.get().parts().stream()
+          .map(part -> part.field())
+          .noneMatch(part -> part.id().equals(merge.by()) && isDate(part))) {
+        inPaper.dangling("in order of", "date in “" + asked.get().label() + "” called", merge.by());
+      }
     }
-    return asked.get().parts().stream()
-            .map(part -> part.field())
-            .anyMatch(part -> part.id().equals(merge.by()) && isDate(part))
-        ? Optional.empty()
-        : Optional.of(
-            Violation.dangling(
-                path + ".in order of", "date in “" + asked.get().label() + "” called", merge.by()));
   }
 
   private static boolean isDate(Field part) {

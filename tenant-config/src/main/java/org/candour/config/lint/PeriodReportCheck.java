@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PeriodReportTemplate;
@@ -26,8 +25,7 @@ final class PeriodReportCheck implements SemanticChecks.Check {
   private record Coverage(String report, Set<String> types, Month yearBegins) {}
 
   @Override
-  public Stream<Violation> of(Framework framework) {
-    List<Violation> found = new ArrayList<>();
+  public void check(Framework framework, Violations found) {
     Map<String, List<Coverage>> statistics = new HashMap<>();
     for (ReviewType type : framework.matterTypes()) {
       PeriodReportTemplate report = PeriodReportTemplate.of(type).orElse(null);
@@ -36,20 +34,17 @@ final class PeriodReportCheck implements SemanticChecks.Check {
       }
       String path = "reviews." + type.id() + ".period report";
       if (report.draftingStep(type).filter(step -> step instanceof Step.Obligation).isEmpty()) {
-        found.add(
-            Violation.dangling(
-                path + ".document",
-                "document in a task of “" + type.name() + "” called",
-                report.document()));
+        found.dangling(
+            path + ".document",
+            "document in a task of “" + type.name() + "” called",
+            report.document());
       }
       for (PeriodReportTemplate.Section section : report.sections()) {
         String at = path + ".sections." + section.id();
         section
             .part()
             .filter(id -> report.partOf(section).isEmpty())
-            .ifPresent(
-                id ->
-                    found.add(Violation.dangling(at + ".part", "part of this report called", id)));
+            .ifPresent(id -> found.dangling(at + ".part", "part of this report called", id));
         Set<String> types =
             section.counts().isEmpty()
                 ? framework.reviews().keySet()
@@ -58,18 +53,12 @@ final class PeriodReportCheck implements SemanticChecks.Check {
             .filter(id -> !isCoded(framework, types, id))
             .forEach(
                 id ->
-                    found.add(
-                        Violation.dangling(
-                            at + ".counts answers to",
-                            "question with a list of answers called",
-                            id)));
+                    found.dangling(
+                        at + ".counts answers to", "question with a list of answers called", id));
         section.registers().stream()
             .filter(id -> framework.pathway(id).filter(other -> !other.isMatter()).isPresent())
             .forEach(
-                id ->
-                    found.add(
-                        Violation.dangling(
-                            at + ".registers", "type of partnership business called", id)));
+                id -> found.dangling(at + ".registers", "type of partnership business called", id));
         Coverage coverage = new Coverage(type.name(), types, report.yearBegins());
         Stream.concat(
                 section.shows().stream()
@@ -83,12 +72,11 @@ final class PeriodReportCheck implements SemanticChecks.Check {
                   others.stream()
                       .filter(other -> overlaps(other, coverage))
                       .findFirst()
-                      .ifPresent(other -> found.add(subtractable(at, statistic, other)));
+                      .ifPresent(other -> subtractable(found.in(at), statistic, other));
                   others.add(coverage);
                 });
       }
     }
-    return found.stream();
   }
 
   private static boolean isCoded(Framework framework, Set<String> types, String question) {
@@ -103,9 +91,8 @@ final class PeriodReportCheck implements SemanticChecks.Check {
         && (!first.types().equals(other.types()) || first.yearBegins() != other.yearBegins());
   }
 
-  private static Violation subtractable(String path, String statistic, Coverage other) {
-    return Violation.at(
-        path,
+  private static void subtractable(Violations found, String statistic, Coverage other) {
+    found.add(
         FrameworkError.Kind.NOT_TOGETHER,
         statistic,
         "the same figure for some of the same cases in “"

@@ -2,8 +2,7 @@ package org.candour.config.lint;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError;
-import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.config.error.FrameworkError.Kind;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -18,40 +17,30 @@ import org.candour.engine.assessment.DecisionOptions;
  * Warns of an outcome that is refused on a coded answer that only the referrer gives, because
  * neither the decision nor a step before it asks again.
  */
-final class ReferrerDecidesCheck implements SemanticChecks.Check {
+final class ReferrerDecidesCheck implements SemanticChecks.StepCheck {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) ->
-            step instanceof Step.Decision decision && !review.isMatter()
-                ? decision.options().stream()
-                    .flatMap(option -> of(framework, review, decision, option))
-                : Stream.empty());
-  }
-
-  private static Stream<Violation> of(
-      Framework framework, ReviewType review, Step.Decision decision, DecisionOption option) {
-    List<String> unconfirmed =
-        option.onlyWhen().stream()
-            .flatMap(Criterion::factIds)
-            .distinct()
-            .filter(id -> isInReferral(review, id) && !isAskedAgain(review, decision, id))
-            .flatMap(id -> Stream.ofNullable(framework.facts().get(id)))
-            .filter(fact -> fact.kind() == FieldKind.YES_NO || fact.kind() == FieldKind.CHOICE)
-            .map(fact -> "“" + fact.label() + "”")
-            .toList();
-    if (unconfirmed.isEmpty() || DecisionOptions.onlyWarns(decision, option)) {
-      return Stream.empty();
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    if (!(step instanceof Step.Decision decision) || review.isMatter()) {
+      return;
     }
-    String path = StepTraversal.path(review, decision);
-    return Stream.of(
-        Violation.atKey(
-            path,
+    for (DecisionOption option : decision.options()) {
+      List<String> unconfirmed =
+          option.onlyWhen().stream()
+              .flatMap(Criterion::factIds)
+              .distinct()
+              .filter(id -> isInReferral(review, id) && !isAskedAgain(review, decision, id))
+              .flatMap(id -> Stream.ofNullable(framework.facts().get(id)))
+              .filter(fact -> fact.kind() == FieldKind.YES_NO || fact.kind() == FieldKind.CHOICE)
+              .map(fact -> "“" + fact.label() + "”")
+              .toList();
+      if (!unconfirmed.isEmpty() && !DecisionOptions.onlyWarns(decision, option)) {
+        found.at(
             "options." + option.id(),
-            FrameworkError.Kind.REFERRER_DECIDES,
+            Kind.REFERRER_DECIDES,
             option.label(),
-            Sentence.and(unconfirmed)));
+            Sentence.and(unconfirmed));
+      }
+    }
   }
 
   private static boolean isInReferral(ReviewType review, String fact) {

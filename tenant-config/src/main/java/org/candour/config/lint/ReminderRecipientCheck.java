@@ -2,51 +2,35 @@ package org.candour.config.lint;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReminderSchedule;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 
 /**
  * Reports an additional recipient of a reminder who cannot be notified, or who is reminded anyway.
  */
-final class ReminderRecipientCheck implements SemanticChecks.Check {
+final class ReminderRecipientCheck implements SemanticChecks.StepCheck {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return Stream.concat(
-        in(framework, framework.reminders(), "reminders"),
-        StepTraversal.each(
-            framework,
-            (review, step) ->
-                review.mails(step.id()).reminders().stream()
-                    .flatMap(
-                        schedule ->
-                            in(
-                                framework,
-                                schedule,
-                                StepTraversal.path(review, step) + ".reminders"))));
+  public void check(Framework framework, Violations found) {
+    recipients(framework, framework.reminders(), found);
+    SemanticChecks.StepCheck.super.check(framework, found);
   }
 
-  private static Stream<Violation> in(Framework framework, ReminderSchedule schedule, String path) {
-    return IntStream.range(0, schedule.reminders().size())
-        .boxed()
-        .flatMap(
-            i ->
-                schedule.reminders().get(i).tells().stream()
-                    .flatMap(owner -> findProblem(framework, owner).stream())
-                    .map(
-                        why ->
-                            new Violation(
-                                List.of(
-                                    path + ".rungs[" + i + "].tells",
-                                    path + ".rungs.tells",
-                                    path + ".rungs",
-                                    path),
-                                Kind.NOBODY_OWNS,
-                                List.of(why))));
+  @Override
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    review.mails(step.id()).reminders().ifPresent(own -> recipients(framework, own, found));
+  }
+
+  private static void recipients(Framework framework, ReminderSchedule schedule, Violations found) {
+    for (int i = 0; i < schedule.reminders().size(); i++) {
+      List<String> keys = List.of("rungs[" + i + "].tells", "rungs.tells", "rungs");
+      schedule.reminders().get(i).tells().stream()
+          .flatMap(owner -> findProblem(framework, owner).stream())
+          .forEach(why -> found.in("reminders").atFirst(keys, Kind.NOBODY_OWNS, why));
+    }
   }
 
   private static Optional<String> findProblem(Framework framework, Owner owner) {

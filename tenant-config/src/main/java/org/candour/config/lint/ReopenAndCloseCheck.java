@@ -2,13 +2,12 @@ package org.candour.config.lint;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepGuard;
 
 /**
@@ -16,82 +15,43 @@ import org.candour.domain.pathway.StepGuard;
  * default outcome on silence that reopens a step, and a step that only follows outcomes which close
  * the review.
  */
-final class ReopenAndCloseCheck implements SemanticChecks.Check {
+final class ReopenAndCloseCheck implements SemanticChecks.StepCheck {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) ->
-            Stream.of(notEarlier(review, step), silent(review, step), afterTheEnd(review, step))
-                .flatMap(found -> found));
-  }
-
-  private static Stream<Violation> notEarlier(ReviewType review, Step step) {
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
     Set<String> later = review.from(step.id());
-    return StepTraversal.outcomes(step)
-        .flatMap(
-            outcome ->
-                step.effect(outcome).reopens().stream()
-                    .filter(later::contains)
-                    .filter(again -> !(step instanceof Step.Decision && again.equals(step.id())))
-                    .map(
-                        again ->
-                            found(
-                                review,
-                                step,
-                                outcome,
-                                List.of("reopens: " + again, "the step " + step.id()))));
+    for (String outcome : StepGraph.outcomeIds(step)) {
+      for (String again : step.effect(outcome).reopens()) {
+        if (later.contains(again) && !(step instanceof Step.Decision && again.equals(step.id()))) {
+          conflict(found, outcome, "reopens: " + again, "the step " + step.id());
+        }
+      }
+    }
+    // An outcome on silence has no journal entry to restart the deadlines from.
+    if (step instanceof Step.Endorsement endorsement) {
+      endorsement
+          .deemedOutcome()
+          .filter(deemed -> !deemed.outcomeEffect().reopens().isEmpty())
+          .ifPresent(
+              deemed -> conflict(found, deemed.id(), "reopens", "silence means: " + deemed.id()));
+    }
+    if (!step.guard().evenWhenClosed() && followsOnlyAnEnd(review, step.guard())) {
+      found.at(
+          "after",
+          Kind.UNREACHABLE,
+          step.name(),
+          "it only follows an outcome that ends the review, and is not marked “even when closed”");
+    }
   }
 
-  /**
-   * An outcome on silence cannot reopen a step, because it has no journal entry to restart the
-   * deadlines from.
-   */
-  private static Stream<Violation> silent(ReviewType review, Step step) {
-    return step instanceof Step.Endorsement endorsement
-        ? endorsement.deemedOutcome().stream()
-            .filter(outcome -> !outcome.outcomeEffect().reopens().isEmpty())
-            .map(
-                outcome ->
-                    found(
-                        review,
-                        step,
-                        outcome.id(),
-                        List.of("reopens", "silence means: " + outcome.id())))
-        : Stream.empty();
+  private static void conflict(Violations found, String outcome, String setting, String with) {
+    String key = outcome + ".reopens";
+    found.atFirst(List.of("options." + key, "outcomes." + key), Kind.NOT_TOGETHER, setting, with);
   }
 
-  private static Violation found(
-      ReviewType review, Step step, String outcome, List<String> arguments) {
-    String path = StepTraversal.path(review, step);
-    return new Violation(
-        List.of(
-            path + ".options." + outcome + ".reopens",
-            path + ".outcomes." + outcome + ".reopens",
-            path),
-        Kind.NOT_TOGETHER,
-        arguments);
-  }
-
-  private static Stream<Violation> afterTheEnd(ReviewType review, Step step) {
-    return step.guard().evenWhenClosed()
-        ? Stream.empty()
-        : Stream.concat(
-                step.guard().after().stream().filter(after -> ends(review, after)),
-                step.guard().either().stream()
-                    .filter(
-                        any ->
-                            step.guard().either().stream().allMatch(after -> ends(review, after)))
-                    .limit(1))
-            .map(
-                after ->
-                    Violation.atKey(
-                        StepTraversal.path(review, step),
-                        "after",
-                        Kind.UNREACHABLE,
-                        step.name(),
-                        "it only follows an outcome that ends the review, and is not marked “even"
-                            + " when closed”"));
+  private static boolean followsOnlyAnEnd(ReviewType review, StepGuard guard) {
+    return guard.after().stream().anyMatch(after -> ends(review, after))
+        || (!guard.either().isEmpty()
+            && guard.either().stream().allMatch(after -> ends(review, after)));
   }
 
   private static boolean ends(ReviewType review, StepGuard.After after) {

@@ -2,8 +2,6 @@ package org.candour.config.lint;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -13,55 +11,35 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 
 /** Finds a {@code replaced by} or {@code done with} that would silently drop a requirement. */
-final class ReplacementCheck implements SemanticChecks.Check {
+final class ReplacementCheck implements SemanticChecks.StepCheck {
   private static final String REPLACED_BY = "replaced by";
   private static final String DONE_WITH = "done with";
   private static final String SAME_AS = "same as";
 
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return Stream.concat(
-        StepTraversal.each(framework, ReplacementCheck::check),
-        StepTraversal.each(framework, (review, step) -> checkSameAs(framework, review, step)));
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    if (step instanceof Step.Obligation duty
+        && (duty.isReplaced() || duty.doneWith().isPresent())) {
+      String key =
+          step.sameAs().map(other -> SAME_AS).orElse(step.isReplaced() ? REPLACED_BY : DONE_WITH);
+      conflict(review, duty).ifPresent(with -> found.conflict(key, with));
+    }
+    for (PathwayQuestion question : step.questions()) {
+      conflict(review, question)
+          .ifPresent(with -> found.in("asks." + question.field().id()).conflict(REPLACED_BY, with));
+    }
+    step.sameAs()
+        .flatMap(id -> framework.ofCase().flatMap(duties -> duties.step(id)))
+        .flatMap(other -> sameAsConflict(review, step, other))
+        .ifPresent(with -> found.conflict(SAME_AS, with));
   }
 
   /** An entry for either duty must be enough for the other, and no step may lose a prerequisite. */
-  private static Stream<Violation> checkSameAs(Framework framework, ReviewType review, Step step) {
-    Optional<Step> other =
-        step.sameAs().flatMap(id -> framework.ofCase().flatMap(duties -> duties.step(id)));
-    if (other.isEmpty()) {
-      return Stream.empty();
-    }
-    String path = StepTraversal.path(review, step);
+  private static Optional<String> sameAsConflict(ReviewType review, Step step, Step other) {
     if (review.steps().stream().anyMatch(later -> review.precedes(step.id(), later.id()))) {
-      return Stream.of(Violation.conflict(path, SAME_AS, "a duty that another step waits for"));
+      return Optional.of("a duty that another step waits for");
     }
-    return Stream.of(step, other.get())
-        .flatMap(duty -> ownEntryNeeded((Step.Obligation) duty).stream())
-        .limit(1)
-        .map(with -> Violation.conflict(path, SAME_AS, with));
-  }
-
-  private static Stream<Violation> check(ReviewType review, Step step) {
-    String path = StepTraversal.path(review, step);
-    Stream<Violation> ofQuestions =
-        step.questions().stream()
-            .flatMap(
-                question ->
-                    conflict(review, question)
-                        .map(
-                            with ->
-                                Violation.conflict(
-                                    path + ".asks." + question.field().id(), REPLACED_BY, with))
-                        .stream());
-    String key =
-        step.sameAs().map(other -> SAME_AS).orElse(step.isReplaced() ? REPLACED_BY : DONE_WITH);
-    Optional<String> conflict =
-        step instanceof Step.Obligation duty && (duty.isReplaced() || duty.doneWith().isPresent())
-            ? conflict(review, duty)
-            : Optional.empty();
-    return Stream.concat(
-        conflict.map(with -> Violation.conflict(path, key, with)).stream(), ofQuestions);
+    return ownEntryNeeded((Step.Obligation) step).or(() -> ownEntryNeeded((Step.Obligation) other));
   }
 
   private static Optional<String> conflict(ReviewType review, PathwayQuestion question) {

@@ -1,13 +1,12 @@
 package org.candour.config.lint;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.config.error.FrameworkError.Kind;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -21,16 +20,15 @@ import org.candour.domain.pathway.Step;
 final class ReportCheck implements SemanticChecks.Check {
 
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return framework.reviews().values().stream()
-        .flatMap(
-            type ->
-                type.report().stream().flatMap(report -> check(framework, type, report).stream()));
+  public void check(Framework framework, Violations found) {
+    for (ReviewType type : framework.reviews().values()) {
+      Violations inReport = found.in("reviews." + type.id() + ".report");
+      type.report().ifPresent(report -> check(framework, type, report, inReport));
+    }
   }
 
-  private static List<Violation> check(
-      Framework framework, ReviewType type, ReportTemplate report) {
-    String path = "reviews." + type.id() + ".report.";
+  private static void check(
+      Framework framework, ReviewType type, ReportTemplate report, Violations found) {
     String ofReview = " of “" + type.name() + "”";
     Set<String> answers = new HashSet<>(framework.facts().keySet());
     Stream.concat(Stream.of(Paper.REFERRAL), type.steps().stream().map(Step::id))
@@ -49,46 +47,35 @@ final class ReportCheck implements SemanticChecks.Check {
             .map(Field::id)
             .collect(Collectors.toSet());
 
-    List<Violation> found = new ArrayList<>();
-    found.addAll(
-        unknown(report.decisions(), isDecision, path + "decided at", "decision" + ofReview));
-    found.addAll(
-        unknown(
-            report.sentAt(), id -> type.step(id).isPresent(), path + "sent at", "step" + ofReview));
-    found.addAll(
-        unknown(
-            report.referenceQuestion().stream().toList(),
-            answers::contains,
-            path + "their reference",
-            question));
-    found.addAll(
-        unknown(
-            report.keyEventsIn().stream().toList(),
-            id -> report.section(id).isPresent(),
-            path + "key events in",
-            "section of the report called"));
+    unknown(report.decisions(), isDecision, found.in("decided at"), "decision" + ofReview);
+    unknown(
+        report.sentAt(), id -> type.step(id).isPresent(), found.in("sent at"), "step" + ofReview);
+    unknown(
+        report.referenceQuestion().stream().toList(),
+        answers::contains,
+        found.in("their reference"),
+        question);
+    unknown(
+        report.keyEventsIn().stream().toList(),
+        id -> report.section(id).isPresent(),
+        found.in("key events in"),
+        "section of the report called");
     for (ReportTemplate.Section section : report.sections()) {
-      found.addAll(
-          unknown(
-              section.answers(),
-              answers::contains,
-              path + "sections." + section.id() + ".drafted from",
-              question));
-      found.addAll(
-          unknown(
-              section.covers(),
-              confirmations::contains,
-              path + "sections." + section.id() + ".covers",
-              "yes or no question in a step that sends the report, called"));
+      unknown(
+          section.answers(),
+          answers::contains,
+          found.in("sections." + section.id() + ".drafted from"),
+          question);
+      unknown(
+          section.covers(),
+          confirmations::contains,
+          found.in("sections." + section.id() + ".covers"),
+          "yes or no question in a step that sends the report, called");
     }
-    return found;
   }
 
-  private static List<Violation> unknown(
-      List<String> ids, Predicate<String> exists, String path, String kind) {
-    return ids.stream()
-        .filter(exists.negate())
-        .map(id -> Violation.dangling(path, kind, id))
-        .toList();
+  private static void unknown(
+      List<String> ids, Predicate<String> exists, Violations found, String noun) {
+    ids.stream().filter(exists.negate()).forEach(id -> found.add(Kind.DANGLING, noun, id));
   }
 }

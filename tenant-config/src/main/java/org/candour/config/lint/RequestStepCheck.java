@@ -1,8 +1,6 @@
 package org.candour.config.lint;
 
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -12,20 +10,11 @@ import org.candour.domain.pathway.Step;
  * Reports {@code requests} on a duty that sending a request could not complete, or that names a
  * step which agencies do not answer.
  */
-final class RequestStepCheck implements SemanticChecks.Check {
-  private static final String KEY = "requests";
+final class RequestStepCheck implements SemanticChecks.StepCheck {
 
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) ->
-            findConflict(review, step).stream()
-                .map(
-                    conflict -> {
-                      String path = StepTraversal.path(review, step);
-                      return Violation.conflict(path, KEY, conflict);
-                    }));
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    findConflict(review, step).ifPresent(with -> found.conflict("requests", with));
   }
 
   private static Optional<String> findConflict(ReviewType review, Step step) {

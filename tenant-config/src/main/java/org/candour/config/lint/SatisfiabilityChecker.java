@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
@@ -53,9 +52,5 @@ record SatisfiabilityChecker(Map<String, Field> facts) {
     return field.kind() == FieldKind.YES_NO
         ? List.of(new Value.YesNo(true), new Value.YesNo(false))
         : field.options().stream().map(Option::id).<Value>map(Value.Choice::new).toList();
-  }
-
-  static Criterion allOf(Stream<Criterion> criteria) {
-    return new Criterion.All(criteria.toList());
   }
 }

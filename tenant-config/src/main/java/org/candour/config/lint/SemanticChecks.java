@@ -1,9 +1,12 @@
 package org.candour.config.lint;
 
 import java.util.List;
-import java.util.stream.Stream;
-import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.error.ErrorCollector;
+import org.candour.config.tree.PolicyPath;
+import org.candour.config.yaml.YamlTree;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 
 /**
  * Runs all semantic checks. The framework has already parsed successfully, so the checks can assume
@@ -57,43 +60,25 @@ public final class SemanticChecks {
 
   private SemanticChecks() {}
 
-  public static Stream<Violation> all(Framework framework) {
-    return ALL.stream().flatMap(check -> check.of(framework));
-  }
-
-  /**
-   * A problem found by a check.
-   *
-   * @param paths candidate document paths, most specific first; the first that exists in the
-   *     document is the location
-   */
-  public record Violation(List<String> paths, Kind kind, List<String> arguments) {
-    public Violation {
-      paths = List.copyOf(paths);
-      arguments = List.copyOf(arguments);
-    }
-
-    static Violation at(String path, Kind kind, String... arguments) {
-      return new Violation(List.of(path), kind, List.of(arguments));
-    }
-
-    /** Locates a problem at a section's key, or at the section if the key is not written. */
-    static Violation atKey(String section, String key, Kind kind, String... arguments) {
-      return new Violation(List.of(section + "." + key, section), kind, List.of(arguments));
-    }
-
-    /** Reports a key that cannot be used together with something else. */
-    static Violation conflict(String section, String key, String with) {
-      return atKey(section, key, Kind.NOT_TOGETHER, key, with);
-    }
-
-    /** Reports a reference to something that does not exist. */
-    static Violation dangling(String path, String noun, String id) {
-      return at(path, Kind.DANGLING, noun, id);
-    }
+  /** Adds the framework's problems, located in the document that it was parsed from. */
+  public static void run(Framework framework, YamlTree tree, ErrorCollector errors) {
+    Violations found = new Violations(tree, errors, PolicyPath.ROOT);
+    ALL.forEach(check -> check.check(framework, found));
   }
 
   interface Check {
-    Stream<Violation> of(Framework framework);
+    void check(Framework framework, Violations found);
+  }
+
+  /** A check of each review step and case duty, which reports within that step's section. */
+  interface StepCheck extends Check {
+    void check(Framework framework, ReviewType review, Step step, Violations found);
+
+    @Override
+    default void check(Framework framework, Violations found) {
+      for (ReviewType review : framework.pathways()) {
+        review.steps().forEach(step -> check(framework, review, step, found.in(review, step)));
+      }
+    }
   }
 }

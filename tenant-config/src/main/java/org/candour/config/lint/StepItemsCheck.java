@@ -3,8 +3,6 @@ package org.candour.config.lint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PlanRules;
@@ -15,7 +13,7 @@ import org.candour.domain.pathway.StepItems.ForEach;
 import org.candour.domain.pathway.StepItems.Makes;
 
 /** Reports a step whose list keys contradict each other or the kind of step. */
-final class StepItemsCheck implements SemanticChecks.Check {
+final class StepItemsCheck implements SemanticChecks.StepCheck {
   private static final String FOR_EACH = "for each";
   private static final String MAKES = "makes";
   private static final String REPORTS = "reports on actions";
@@ -26,14 +24,8 @@ final class StepItemsCheck implements SemanticChecks.Check {
   private record Conflict(String key, String with) {}
 
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) -> {
-          String path = StepTraversal.path(review, step);
-          return conflict(review, step).stream()
-              .map(conflict -> Violation.conflict(path, conflict.key(), conflict.with()));
-        });
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    conflict(review, step).ifPresent(conflict -> found.conflict(conflict.key(), conflict.with()));
   }
 
   private static Optional<Conflict> conflict(ReviewType review, Step step) {

@@ -2,9 +2,7 @@ package org.candour.config.lint;
 
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.yaml.YamlTree;
 import org.candour.domain.framework.Framework;
@@ -17,15 +15,12 @@ import org.candour.domain.rule.Rule;
  */
 final class UnenforcedRuleCheck implements SemanticChecks.Check {
   @Override
-  public Stream<Violation> of(Framework framework) {
+  public void check(Framework framework, Violations found) {
     Set<Rule> carried = PlainPolicy.of(framework).attachedRules().collect(Collectors.toSet());
-    return framework.rules().values().stream()
+    framework.rules().values().stream()
         .filter(rule -> rule.level().compareTo(Enforcement.REMIND) < 0)
         .filter(rule -> !carried.contains(rule))
-        .map(rule -> found(rule.id().value()));
-  }
-
-  private static Violation found(String id) {
-    return Violation.at(YamlTree.ruleDefinitionPath(id), Kind.ONLY_TEXT, id);
+        .map(rule -> rule.id().value())
+        .forEach(id -> found.in(YamlTree.ruleDefinitionPath(id)).add(Kind.ONLY_TEXT, id));
   }
 }

@@ -3,11 +3,7 @@ package org.candour.config.lint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
-import org.candour.domain.body.Body;
 import org.candour.domain.body.ChairNotSet;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Framework;
@@ -23,89 +19,63 @@ import org.candour.domain.pathway.Step;
  * level, a referral route or the right to extend a limit. A body with no voting seats cannot own a
  * decision.
  */
-final class UnfillableOwnerCheck implements SemanticChecks.Check {
+final class UnfillableOwnerCheck implements SemanticChecks.StepCheck {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return Stream.of(
-            StepTraversal.each(framework, (review, step) -> of(framework, review, step)),
-            framework.reviews().values().stream().flatMap(review -> referrers(framework, review)),
-            framework.escalationPaths().values().stream()
-                .flatMap(path -> escalationLevels(framework, path)),
-            framework.duties().values().stream().flatMap(duty -> standingDuty(framework, duty)),
-            framework.papers().values().stream().flatMap(paper -> paperReaders(framework, paper)),
-            accessRequestOwners(framework))
-        .flatMap(found -> found);
+  public void check(Framework framework, Violations found) {
+    SemanticChecks.StepCheck.super.check(framework, found);
+    for (ReviewType review : framework.reviews().values()) {
+      Violations referral = found.in("reviews." + review.id() + ".referral");
+      review.referral().by().forEach(by -> checkOwner(framework, by, referral, "by"));
+    }
+    for (EscalationPath path : framework.escalationPaths().values()) {
+      for (int i = 0; i < path.levels().size(); i++) {
+        Violations level = found.in("ladders." + path.id() + ".rungs[" + i + "]");
+        for (EscalationPath.Route route : path.levels().get(i).routes()) {
+          checkOwner(framework, route.owner(), level, "who");
+        }
+      }
+    }
+    framework.duties().values().forEach(duty -> standingDuty(framework, duty, found));
+    for (Paper paper : framework.papers().values()) {
+      Violations inPaper = found.in("papers." + paper.id());
+      paper.seenBy().forEach(access -> checkOwner(framework, access.owner(), inPaper, "seen by"));
+    }
+    Violations access = found.in("access");
+    for (Owner by : framework.access().answeredBy()) {
+      if (by instanceof Owner.ByAgency) {
+        access.at("answered by", Kind.NOBODY_OWNS, by.name() + " would decide its own requests");
+      } else {
+        checkOwner(framework, by, access, "answered by");
+      }
+    }
   }
 
-  private static Stream<Violation> of(Framework framework, ReviewType review, Step step) {
-    String path = StepTraversal.path(review, step);
+  @Override
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
     Optional<String> each =
         review.isOfCase() && step.owner() instanceof Owner.EachInvolvedAgency
             ? Optional.of("agencies are involved in a review, not in the case as a whole")
             : Optional.empty();
-    Stream<String> ownerProblems =
-        each
-            .or(() -> unfillableReason(framework, step.owner()))
-            .or(() -> votes(framework, step))
-            .stream();
-    return Stream.concat(
-        ownerProblems.map(why -> found(path + ".who", path, why)),
-        StepTraversal.limits(
-            step,
-            (number, limit) ->
-                limit.extension().stream()
-                    .flatMap(extension -> extension.chain())
-                    .flatMap(extension -> extension.by().stream())
-                    .flatMap(by -> unfillableReason(framework, by).stream())
-                    .map(
-                        why ->
-                            StepTraversal.violationInLimit(
-                                review,
-                                step,
-                                number,
-                                List.of("extension.by", "extension", "day set by"),
-                                Kind.NOBODY_OWNS,
-                                why))));
+    each.or(() -> unfillableReason(framework, step.owner()))
+        .or(() -> votes(framework, step))
+        .ifPresent(why -> found.at("who", Kind.NOBODY_OWNS, why));
+    List<String> keys = List.of("extension.by", "extension", "day set by");
+    StepTraversal.limits(
+        step,
+        (number, limit) ->
+            limit.extension().stream()
+                .flatMap(extension -> extension.chain())
+                .flatMap(extension -> extension.by().stream())
+                .flatMap(by -> unfillableReason(framework, by).stream())
+                .forEach(why -> found.inLimit(number, keys, Kind.NOBODY_OWNS, why)));
   }
 
-  private static Stream<Violation> referrers(Framework framework, ReviewType review) {
-    String path = "reviews." + review.id() + ".referral";
-    return review.referral().by().stream()
-        .flatMap(by -> unfillableReason(framework, by).stream())
-        .map(why -> found(path + ".by", path, why));
-  }
-
-  private static Stream<Violation> escalationLevels(
-      Framework framework, EscalationPath escalationPath) {
-    String path = "ladders." + escalationPath.id() + ".rungs";
-    return IntStream.range(0, escalationPath.levels().size())
-        .boxed()
-        .flatMap(
-            i ->
-                escalationPath.levels().get(i).routes().stream()
-                    .flatMap(route -> unfillableReason(framework, route.owner()).stream())
-                    .map(why -> found(path + "[" + i + "].who", path + "[" + i + "]", why)));
-  }
-
-  private static Stream<Violation> accessRequestOwners(Framework framework) {
-    return framework.access().answeredBy().stream()
-        .flatMap(
-            by ->
-                (by instanceof Owner.ByAgency
-                        ? Optional.of(by.name() + " would decide its own requests")
-                        : unfillableReason(framework, by))
-                    .stream())
-        .map(why -> found("access.answered by", "access", why));
-  }
-
-  private static Stream<Violation> paperReaders(Framework framework, Paper paper) {
-    return paper.seenBy().stream()
-        .flatMap(access -> unfillableReason(framework, access.owner()).stream())
-        .map(why -> found("papers." + paper.id() + ".seen by", "papers." + paper.id(), why));
+  private static void checkOwner(Framework framework, Owner owner, Violations found, String key) {
+    unfillableReason(framework, owner).ifPresent(why -> found.at(key, Kind.NOBODY_OWNS, why));
   }
 
   /** Checks a standing duty, which may be declared at the top level or inside a body. */
-  private static Stream<Violation> standingDuty(Framework framework, RecurringDuty duty) {
+  private static void standingDuty(Framework framework, RecurringDuty duty, Violations found) {
     List<String> paths = new ArrayList<>(List.of("duties." + duty.id() + ".who"));
     framework
         .bodies()
@@ -115,16 +85,13 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
         duty.owner() instanceof Owner.ByAgency
             ? Optional.of("tasks outside a review cannot be assigned to each agency")
             : unfillableReason(framework, duty.owner());
-    return why.stream().map(reason -> new Violation(paths, Kind.NOBODY_OWNS, List.of(reason)));
-  }
-
-  private static Violation found(String path, String above, String why) {
-    return new Violation(List.of(path, above), Kind.NOBODY_OWNS, List.of(why));
+    why.ifPresent(reason -> found.atOneOf(paths, Kind.NOBODY_OWNS, reason));
   }
 
   private static Optional<String> votes(Framework framework, Step step) {
     return step instanceof Step.Decision && step.owner() instanceof Owner.OfBody ofBody
-        ? body(framework, ofBody.body())
+        ? framework
+            .body(ofBody.body())
             .filter(b -> b.seats().stream().noneMatch(Seat::votes))
             .map(b -> "no member of “" + b.name() + "” has a vote")
         : Optional.empty();
@@ -138,12 +105,14 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
           : Optional.of("no agency is tagged “" + tagged.tag() + "”");
     }
     if (owner instanceof Owner.OfBody ofBody) {
-      return body(framework, ofBody.body())
+      return framework
+          .body(ofBody.body())
           .filter(b -> b.seats().isEmpty())
           .map(b -> "“" + b.name() + "” has no members");
     }
     if (owner instanceof Owner.ChairOf chairOf) {
-      return body(framework, chairOf.body())
+      return framework
+          .body(chairOf.body())
           .filter(b -> b.chair() instanceof ChairNotSet)
           .map(b -> "the chair of “" + b.name() + "” is not set");
     }
@@ -151,9 +120,5 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
             && each.asked(framework.agencies().keySet(), framework.register()).isEmpty()
         ? Optional.of("there are no such agencies")
         : Optional.empty();
-  }
-
-  private static Optional<Body> body(Framework framework, String id) {
-    return framework.body(id);
   }
 }

@@ -1,29 +1,22 @@
 package org.candour.config.lint;
 
-import java.util.stream.Stream;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 
 /** Reports a decision that names a kind of business which its owner does not define. */
-final class UnknownBusinessCheck implements SemanticChecks.Check {
+final class UnknownBusinessCheck implements SemanticChecks.StepCheck {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return StepTraversal.each(
-        framework,
-        (review, step) ->
-            step instanceof Step.Decision decision
-                ? decision.business().stream()
-                    .filter(kind -> !has(framework, decision.owner(), kind))
-                    .map(
-                        kind ->
-                            Violation.dangling(
-                                StepTraversal.path(review, step) + ".business",
-                                "type of business of " + decision.owner().name(),
-                                kind))
-                : Stream.empty());
+  public void check(Framework framework, ReviewType review, Step step, Violations found) {
+    if (step instanceof Step.Decision decision) {
+      String noun = "type of business of " + decision.owner().name();
+      decision
+          .business()
+          .filter(kind -> !has(framework, decision.owner(), kind))
+          .ifPresent(kind -> found.dangling("business", noun, kind));
+    }
   }
 
   private static boolean has(Framework framework, Owner owner, String kind) {

@@ -1,9 +1,8 @@
 package org.candour.config.lint;
 
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.config.error.FrameworkError.Kind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.Occasion;
 import org.candour.domain.pathway.Paper;
@@ -12,52 +11,31 @@ import org.candour.domain.pathway.ReviewType;
 /** Reports an occasion or paper that names a step which its review does not have. */
 final class UnknownStepCheck implements SemanticChecks.Check {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return Stream.concat(
-        framework.occasions().values().stream().flatMap(occasion -> of(framework, occasion)),
-        framework.papers().values().stream().flatMap(paper -> of(framework, paper)));
+  public void check(Framework framework, Violations found) {
+    for (Occasion occasion : framework.occasions().values()) {
+      Violations inKey = found.in("occasions." + occasion.id() + ".step");
+      occasion.review().ifPresent(id -> checkSteps(framework, id, occasion.step().stream(), inKey));
+    }
+    for (Paper paper : framework.papers().values()) {
+      Violations inPaper = found.in("papers." + paper.id());
+      Stream<String> sources =
+          paper.drawnFrom().stream().filter(step -> !step.equals(Paper.REFERRAL));
+      Stream<String> conditions =
+          paper.seenBy().stream()
+              .flatMap(access -> Stream.of(access.after(), access.until(), access.once()))
+              .flatMap(Optional::stream);
+      checkSteps(framework, paper.review(), sources, inPaper.in("drawn from"));
+      checkSteps(framework, paper.review(), conditions, inPaper.in("seen by"));
+      checkSteps(framework, paper.review(), paper.draftUntil().stream(), inPaper.in("draft until"));
+    }
   }
 
-  private static Stream<Violation> of(Framework framework, Occasion occasion) {
-    return of(
-        framework, occasion.review(), occasion.step(), "occasions." + occasion.id() + ".step");
-  }
-
-  private static Stream<Violation> of(Framework framework, Paper paper) {
-    String path = "papers." + paper.id();
-    Stream<Violation> drawn =
-        paper.drawnFrom().stream()
-            .filter(step -> !step.equals(Paper.REFERRAL))
-            .flatMap(
-                step ->
-                    of(
-                        framework,
-                        Optional.of(paper.review()),
-                        Optional.of(step),
-                        path + ".drawn from"));
-    Stream<Violation> seen =
-        IntStream.range(0, paper.seenBy().size())
-            .boxed()
-            .flatMap(i -> of(framework, paper, i, path + ".seen by"));
-    Stream<Violation> draft =
-        of(framework, Optional.of(paper.review()), paper.draftUntil(), path + ".draft until");
-    return Stream.concat(Stream.concat(drawn, seen), draft);
-  }
-
-  private static Stream<Violation> of(Framework framework, Paper paper, int number, String path) {
-    Paper.Access access = paper.seenBy().get(number);
-    return Stream.of(access.after(), access.until(), access.once())
-        .flatMap(step -> of(framework, Optional.of(paper.review()), step, path));
-  }
-
-  private static Stream<Violation> of(
-      Framework framework, Optional<String> review, Optional<String> step, String path) {
-    return review.map(framework.reviews()::get).stream()
-        .flatMap(
-            (ReviewType type) ->
-                step
-                    .filter(id -> type.step(id).isEmpty())
-                    .map(id -> Violation.dangling(path, "step of “" + type.name() + "”", id))
-                    .stream());
+  private static void checkSteps(
+      Framework framework, String review, Stream<String> ids, Violations found) {
+    ReviewType type = framework.reviews().get(review);
+    if (type != null) {
+      ids.filter(id -> type.step(id).isEmpty())
+          .forEach(id -> found.add(Kind.DANGLING, "step of “" + type.name() + "”", id));
+    }
   }
 }

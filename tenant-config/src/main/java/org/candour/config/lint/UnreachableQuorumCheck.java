@@ -1,10 +1,11 @@
 package org.candour.config.lint;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Constitution;
@@ -23,46 +24,24 @@ import org.candour.domain.quorum.ShareOfFilled;
 /** Reports a quorum that its body could not meet even with every seat filled. */
 final class UnreachableQuorumCheck implements SemanticChecks.Check {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return framework.bodies().values().stream()
-        .flatMap(
-            constitution ->
-                Stream.concat(own(framework, constitution), business(framework, constitution)));
-  }
-
-  private static Stream<Violation> own(Framework framework, Constitution constitution) {
-    return reasons(framework, constitution, constitution.quorum())
-        .map(why -> found(constitution, path(constitution), why));
-  }
-
-  private static Stream<Violation> business(Framework framework, Constitution constitution) {
-    return constitution.business().entrySet().stream()
-        .flatMap(
-            kind ->
-                kind.getValue().quorum().stream()
-                    .flatMap(quorum -> reasons(framework, constitution, quorum))
-                    .map(
-                        why ->
-                            found(
-                                constitution,
-                                "bodies."
-                                    + constitution.body().id()
-                                    + ".business."
-                                    + kind.getKey()
-                                    + ".quorum",
-                                why)));
-  }
-
-  private static Violation found(Constitution constitution, String path, String why) {
-    return new Violation(
-        List.of(path, "bodies." + constitution.body().id()),
-        Kind.QUORUM_OUT_OF_REACH,
-        List.of(constitution.body().name(), why));
-  }
-
-  private static String path(Constitution constitution) {
-    String key = constitution.quorum() instanceof QuorumNotSet ? ".recommended quorum" : ".quorum";
-    return "bodies." + constitution.body().id() + key;
+  public void check(Framework framework, Violations found) {
+    for (Constitution constitution : framework.bodies().values()) {
+      Map<String, Quorum> quorums = new LinkedHashMap<>();
+      Quorum own = constitution.quorum();
+      quorums.put(own instanceof QuorumNotSet ? "recommended quorum" : "quorum", own);
+      constitution
+          .business()
+          .forEach(
+              (id, kind) ->
+                  kind.quorum()
+                      .ifPresent(quorum -> quorums.put("business." + id + ".quorum", quorum)));
+      String name = constitution.body().name();
+      Violations inBody = found.in("bodies." + constitution.body().id());
+      quorums.forEach(
+          (key, quorum) ->
+              reasons(framework, constitution, quorum)
+                  .forEach(why -> inBody.at(key, Kind.QUORUM_OUT_OF_REACH, name, why)));
+    }
   }
 
   private static Stream<String> reasons(

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
@@ -22,15 +20,15 @@ import org.candour.domain.pathway.TimeLimitShape;
  */
 final class UnreachableStepCheck implements SemanticChecks.Check {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return framework.pathways().stream().flatMap(UnreachableStepCheck::of);
-  }
-
-  private static Stream<Violation> of(ReviewType review) {
-    Map<String, String> reasons = reasons(review);
-    return review.steps().stream()
-        .flatMap(
-            step -> Stream.ofNullable(reasons.get(step.id())).map(why -> found(review, step, why)));
+  public void check(Framework framework, Violations found) {
+    for (ReviewType review : framework.pathways()) {
+      Map<String, String> reasons = reasons(review);
+      for (Step step : review.steps()) {
+        if (reasons.containsKey(step.id())) {
+          found.in(review, step).at("after", Kind.UNREACHABLE, step.name(), reasons.get(step.id()));
+        }
+      }
+    }
   }
 
   /** Returns why each such step can never start, by step id. */
@@ -64,11 +62,6 @@ final class UnreachableStepCheck implements SemanticChecks.Check {
         .filter(later::contains)
         .findFirst()
         .map(id -> "it depends on the outcome of “" + id + "”, which comes after it");
-  }
-
-  private static Violation found(ReviewType review, Step step, String why) {
-    return Violation.atKey(
-        StepTraversal.path(review, step), "after", Kind.UNREACHABLE, step.name(), why);
   }
 
   /** Computes the outcomes that each step requires of earlier steps, memoised per step. */

@@ -37,16 +37,6 @@ public final class UnreachableSteps {
     return found;
   }
 
-  /** Returns the ids of a step's options, outcomes or answers. */
-  public static List<String> outcomes(Step step) {
-    return StepTraversal.outcomes(step).toList();
-  }
-
-  /** Returns whether a step's prerequisites can be met after an earlier step has this outcome. */
-  public static boolean follows(ReviewType review, Step step, Step earlier, String outcome) {
-    return StepGraph.follows(review, step, earlier, outcome);
-  }
-
   static Optional<Finding> dropped(ReviewType review, Step step) {
     return step.guard().evenWhenClosed()
         ? Optional.empty()
@@ -64,8 +54,8 @@ public final class UnreachableSteps {
   private static Optional<Finding> droppedBy(ReviewType review, Step step, Step closer) {
     List<String> closing = new ArrayList<>();
     boolean never = step.guard().either().stream().allMatch(way -> isAfter(review, closer, way));
-    for (String outcome : outcomes(closer)) {
-      if (follows(review, step, closer, outcome)) {
+    for (String outcome : StepGraph.outcomeIds(closer)) {
+      if (StepGraph.follows(review, step, closer, outcome)) {
         if (closer.effect(outcome).closes()) {
           closing.add("“" + label(closer, outcome) + "”");
         } else {
@@ -95,10 +85,6 @@ public final class UnreachableSteps {
 
   /** Returns the name of one of a step's options or outcomes. */
   public static String label(Step step, String outcome) {
-    return StepGraph.outcomes(step).stream()
-        .filter(option -> option.id().equals(outcome))
-        .map(Option::label)
-        .findFirst()
-        .orElse(outcome);
+    return Option.labelOf(StepGraph.outcomes(step), outcome);
   }
 }

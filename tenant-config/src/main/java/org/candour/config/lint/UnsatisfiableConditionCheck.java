@@ -1,18 +1,25 @@
 package org.candour.config.lint;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.body.Seat;
 import org.candour.domain.criteria.Criterion;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.domain.quorum.vote.CastingVote;
+import org.candour.domain.quorum.vote.Voting;
 
 /**
  * Reports a condition that no case can satisfy, such as one on a step, option, question, test, seat
@@ -20,179 +27,123 @@ import org.candour.domain.pathway.StepGuard;
  */
 final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
   @Override
-  public Stream<Violation> of(Framework framework) {
+  public void check(Framework framework, Violations found) {
     SatisfiabilityChecker checker = new SatisfiabilityChecker(framework.facts());
-    return Stream.of(
-            framework.pathways().stream().flatMap(review -> of(checker, review)),
-            framework.bodies().values().stream()
-                .flatMap(constitution -> seats(checker, constitution)),
-            framework.bodies().values().stream()
-                .flatMap(constitution -> casting(checker, constitution)),
-            framework.escalationPaths().values().stream().flatMap(path -> of(checker, path)))
-        .flatMap(found -> found);
-  }
-
-  private static Stream<Violation> casting(
-      SatisfiabilityChecker checker, Constitution constitution) {
-    return ConditionalCastingVotes.of(constitution)
-        .flatMap(
-            condition ->
-                checkCondition(
-                    checker,
-                    Optional.of(condition.when()),
-                    condition.path(),
-                    "the casting vote of “" + constitution.body().name() + "”"));
-  }
-
-  private static Stream<Violation> of(
-      SatisfiabilityChecker checker, EscalationPath escalationPath) {
-    String path = "ladders." + escalationPath.id();
-    Stream<Violation> levelViolations =
-        IntStream.range(0, escalationPath.levels().size())
-            .boxed()
-            .flatMap(
-                i ->
-                    escalationPath.levels().get(i).routes().stream()
-                        .flatMap(
-                            route ->
-                                checkCondition(
-                                    checker,
-                                    route.onlyWhen(),
-                                    path + ".rungs[" + i + "]",
-                                    "a stage of “" + escalationPath.name() + "”")));
-    return Stream.concat(
-        levelViolations,
-        escalationPath.blocks().stream()
-            .filter(block -> block.unless().map(c -> !checker.isSatisfiable(c)).orElse(false))
-            .map(
-                block ->
-                    found(
-                        path + ".blocks",
-                        path,
-                        "the exception to “" + escalationPath.name() + "” never applies")));
-  }
-
-  private static Stream<Violation> of(SatisfiabilityChecker checker, ReviewType review) {
-    String path = "reviews." + review.id();
-    Stream<Violation> tests =
-        review.tests().stream()
-            .filter(t -> !checker.isSatisfiable(t.criterion()))
-            .map(
-                t ->
-                    found(
-                        path + ".tests",
-                        path,
-                        "the criterion “" + t.name() + "” contradicts itself"));
-    return review.onlyWhen().map(c -> !checker.isSatisfiable(c)).orElse(false)
-        ? Stream.of(found(path + ".for", path, "the review “" + review.name() + "” never applies"))
-        : Stream.of(
-                tests,
-                prohibited(checker, review, path),
-                review.steps().stream().flatMap(s -> of(checker, review, s)))
-            .flatMap(found -> found);
-  }
-
-  private static Stream<Violation> prohibited(
-      SatisfiabilityChecker checker, ReviewType review, String path) {
-    return review.prohibits().stream()
-        .filter(
-            prohibition -> prohibition.onlyWhen().map(c -> !checker.isSatisfiable(c)).orElse(false))
-        .map(
-            prohibition ->
-                found(
-                    path + ".prohibits", path, "“" + prohibition.name() + "” is never restricted"));
-  }
-
-  private static Stream<Violation> of(SatisfiabilityChecker checker, ReviewType review, Step step) {
-    String path = StepTraversal.path(review, step);
-    Criterion whole = SatisfiabilityChecker.allOf(preconditions(review, step));
-    if (!checker.isSatisfiable(whole)) {
-      return Stream.of(
-          new Violation(
-              List.of(path + ".when", path + ".after", path),
-              Kind.UNREACHABLE,
-              List.of(step.name(), "no case meets its conditions")));
+    Predicate<Optional<Criterion>> never =
+        when -> when.isPresent() && !checker.isSatisfiable(when.get());
+    for (ReviewType review : framework.pathways()) {
+      checkReview(review, never, found.in("reviews." + review.id()));
     }
-    Stream<Violation> questions =
-        step.questions().stream()
-            .filter(
-                question ->
-                    question
-                        .onlyWhen()
-                        .map(c -> !isSatisfiableWith(checker, whole, c))
-                        .orElse(false))
-            .map(
-                question ->
-                    found(
-                        path + ".asks." + question.field().id() + ".when",
-                        path,
-                        "“" + question.field().label() + "” is never asked"));
-    Stream<Violation> parts =
-        Stream.of(
-                questions,
-                limits(checker, review, step, whole),
-                reasons(checker, step, path, whole))
-            .flatMap(found -> found);
-    return step instanceof Step.Decision decision
-        ? Stream.of(
-                parts,
-                options(checker, decision, path, whole),
-                business(checker, decision, path, whole))
-            .flatMap(found -> found)
-        : parts;
+    for (Constitution constitution : framework.bodies().values()) {
+      checkBody(constitution, never, found.in("bodies." + constitution.body().id()));
+    }
+    for (EscalationPath path : framework.escalationPaths().values()) {
+      checkEscalation(path, never, found.in("ladders." + path.id()));
+    }
   }
 
-  private static Stream<Violation> limits(
-      SatisfiabilityChecker checker, ReviewType review, Step step, Criterion whole) {
-    String path = StepTraversal.path(review, step);
-    return StepTraversal.limits(
+  private static void checkBody(
+      Constitution constitution, Predicate<Optional<Criterion>> never, Violations found) {
+    for (Seat seat : constitution.body().seats()) {
+      if (never.test(seat.onlyWhen())) {
+        neverApplies(found.in("seats." + seat.id()), "the membership of", seat.name());
+      }
+    }
+    for (Map.Entry<String, Voting> method :
+        UnwinnableVoteCheck.votingMethods(constitution).entrySet()) {
+      if (method.getValue() instanceof CastingVote vote && never.test(vote.onlyWhen())) {
+        Violations inVote = found.in(method.getKey() + ".casting vote");
+        neverApplies(inVote, "the casting vote of", constitution.body().name());
+      }
+    }
+  }
+
+  private static void checkEscalation(
+      EscalationPath path, Predicate<Optional<Criterion>> never, Violations found) {
+    for (int i = 0; i < path.levels().size(); i++) {
+      if (path.levels().get(i).routes().stream().anyMatch(route -> never.test(route.onlyWhen()))) {
+        neverApplies(found.in("rungs[" + i + "]"), "a stage of", path.name());
+      }
+    }
+    if (path.blocks().stream().anyMatch(block -> never.test(block.unless()))) {
+      report(found, "blocks", "the exception to “" + path.name() + "” never applies");
+    }
+  }
+
+  private static void checkReview(
+      ReviewType review, Predicate<Optional<Criterion>> never, Violations found) {
+    if (never.test(review.onlyWhen())) {
+      report(found, "for", "the review “" + review.name() + "” never applies");
+      return;
+    }
+    for (WeightedCriterion test : review.tests()) {
+      if (never.test(Optional.of(test.criterion()))) {
+        report(found, "tests", "the criterion “" + test.name() + "” contradicts itself");
+      }
+    }
+    review.prohibits().stream()
+        .filter(ban -> never.test(ban.onlyWhen()))
+        .forEach(ban -> report(found, "prohibits", "“" + ban.name() + "” is never restricted"));
+    for (Step step : review.steps()) {
+      Violations inStep = found.in(review, step);
+      Criterion reached = new Criterion.All(preconditions(review, step).toList());
+      if (never.test(Optional.of(reached))) {
+        inStep.atFirst(
+            List.of("when", "after"),
+            Kind.UNREACHABLE,
+            step.name(),
+            "no case meets its conditions");
+      } else {
+        checkParts(
+            step,
+            when -> never.test(when.map(own -> new Criterion.All(List.of(reached, own)))),
+            inStep);
+      }
+    }
+  }
+
+  /** Here a condition never holds if no case that reaches the step meets it. */
+  private static void checkParts(
+      Step step, Predicate<Optional<Criterion>> never, Violations found) {
+    String name = "“" + step.name() + "”";
+    for (PathwayQuestion question : step.questions()) {
+      if (never.test(question.onlyWhen())) {
+        Field field = question.field();
+        report(found, "asks." + field.id() + ".when", "“" + field.label() + "” is never asked");
+      }
+    }
+    StepTraversal.limits(
         step,
-        (number, limit) ->
-            limit.onlyWhen().filter(c -> !isSatisfiableWith(checker, whole, c)).stream()
-                .map(
-                    c ->
-                        new Violation(
-                            List.of(
-                                path + ".limits[" + number + "].when",
-                                path + ".limits[" + (number - 1) + "].when",
-                                path),
-                            Kind.NEVER_HOLDS,
-                            List.of("a deadline of “" + step.name() + "” never applies"))));
+        (number, limit) -> {
+          if (never.test(limit.onlyWhen())) {
+            found.atFirst(
+                List.of("limits[" + number + "].when", "limits[" + (number - 1) + "].when"),
+                Kind.NEVER_HOLDS,
+                "a deadline of " + name + " never applies");
+          }
+        });
+    if (step.guard().reasons().stream().anyMatch(reason -> never.test(reason.onlyWhen()))) {
+      report(found, "takes a reason", name + " never needs a reason");
+    }
+    if (step instanceof Step.Decision decision) {
+      for (DecisionOption option : decision.options()) {
+        if (never.test(option.onlyWhen())) {
+          String key = "options." + option.id() + ".when";
+          report(found, key, "“" + option.label() + "” can never be chosen");
+        }
+      }
+      if (never.test(decision.businessWhen())) {
+        report(found, "business when", name + " never counts as that type of business");
+      }
+    }
   }
 
-  private static Stream<Violation> reasons(
-      SatisfiabilityChecker checker, Step step, String path, Criterion whole) {
-    return step.guard().reasons().stream()
-        .filter(
-            reason ->
-                reason.onlyWhen().filter(c -> !isSatisfiableWith(checker, whole, c)).isPresent())
-        .map(
-            reason ->
-                found(
-                    path + ".takes a reason", path, "“" + step.name() + "” never needs a reason"));
+  private static void neverApplies(Violations found, String subject, String name) {
+    report(found, "when", subject + " “" + name + "” never applies");
   }
 
-  private static Stream<Violation> business(
-      SatisfiabilityChecker checker, Step.Decision decision, String path, Criterion whole) {
-    return decision.businessWhen().filter(c -> !isSatisfiableWith(checker, whole, c)).stream()
-        .map(
-            c ->
-                found(
-                    path + ".business when",
-                    path,
-                    "“" + decision.name() + "” never counts as that type of business"));
-  }
-
-  private static Stream<Violation> options(
-      SatisfiabilityChecker checker, Step.Decision decision, String path, Criterion whole) {
-    return decision.options().stream()
-        .filter(o -> o.onlyWhen().map(c -> !isSatisfiableWith(checker, whole, c)).orElse(false))
-        .map(
-            o ->
-                found(
-                    path + ".options." + o.id() + ".when",
-                    path,
-                    "“" + o.label() + "” can never be chosen"));
+  private static void report(Violations found, String key, String why) {
+    found.at(key, Kind.NEVER_HOLDS, why);
   }
 
   /** Returns the conditions of the review, of the step and of the options that lead to the step. */
@@ -215,34 +166,5 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
     return conditions.isEmpty() || conditions.contains(Optional.<Criterion>empty())
         ? Optional.empty()
         : Optional.of(new Criterion.Any(conditions.stream().flatMap(Optional::stream).toList()));
-  }
-
-  private static boolean isSatisfiableWith(
-      SatisfiabilityChecker checker, Criterion whole, Criterion more) {
-    return checker.isSatisfiable(SatisfiabilityChecker.allOf(Stream.of(whole, more)));
-  }
-
-  private static Stream<Violation> checkCondition(
-      SatisfiabilityChecker checker, Optional<Criterion> when, String path, String subject) {
-    return when
-        .filter(c -> !checker.isSatisfiable(c))
-        .map(c -> found(path + ".when", path, subject + " never applies"))
-        .stream();
-  }
-
-  private static Violation found(String path, String above, String why) {
-    return new Violation(List.of(path, above), Kind.NEVER_HOLDS, List.of(why));
-  }
-
-  private static Stream<Violation> seats(SatisfiabilityChecker checker, Constitution constitution) {
-    String path = "bodies." + constitution.body().id() + ".seats.";
-    return constitution.body().seats().stream()
-        .flatMap(
-            seat ->
-                checkCondition(
-                    checker,
-                    seat.onlyWhen(),
-                    path + seat.id(),
-                    "the membership of “" + seat.name() + "”"));
   }
 }

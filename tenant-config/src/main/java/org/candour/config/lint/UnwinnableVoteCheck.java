@@ -1,20 +1,16 @@
 package org.candour.config.lint;
 
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.lint.SemanticChecks.Violation;
+import org.candour.domain.body.Body;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.quorum.vote.AllAye;
-import org.candour.domain.quorum.vote.CastingVote;
-import org.candour.domain.quorum.vote.Electorate;
 import org.candour.domain.quorum.vote.Hurdle;
 import org.candour.domain.quorum.vote.Hurdles;
-import org.candour.domain.quorum.vote.Majority;
-import org.candour.domain.quorum.vote.Unanimity;
 import org.candour.domain.quorum.vote.Voting;
 import org.candour.domain.quorum.vote.VotingNotSet;
 
@@ -24,46 +20,39 @@ import org.candour.domain.quorum.vote.VotingNotSet;
  */
 final class UnwinnableVoteCheck implements SemanticChecks.Check {
   @Override
-  public Stream<Violation> of(Framework framework) {
-    return framework.bodies().values().stream()
-        .flatMap(
-            constitution ->
-                Stream.concat(
-                    found(constitution, constitution.voting(), "decides by"),
-                    constitution.business().entrySet().stream()
-                        .flatMap(
-                            kind ->
-                                kind.getValue().voting().stream()
-                                    .flatMap(
-                                        voting ->
-                                            found(
-                                                constitution,
-                                                voting,
-                                                "business." + kind.getKey() + ".decides by")))));
+  public void check(Framework framework, Violations found) {
+    for (Constitution constitution : framework.bodies().values()) {
+      Body body = constitution.body();
+      Violations inBody = found.in("bodies." + body.id());
+      for (Map.Entry<String, Voting> method : votingMethods(constitution).entrySet()) {
+        List<String> keys = List.of(method.getKey(), "recommended way to decide");
+        reasons(method.getValue(), body.seats())
+            .forEach(why -> inBody.atOneOf(keys, Kind.NEVER_CARRIED, body.name(), why));
+      }
+    }
   }
 
-  private static Stream<Violation> found(Constitution constitution, Voting voting, String key) {
-    String path = "bodies." + constitution.body().id() + ".";
-    return reasons(voting, constitution.body().seats())
-        .map(
-            why ->
-                new Violation(
-                    List.of(path + key, path + "recommended way to decide"),
-                    Kind.NEVER_CARRIED,
-                    List.of(constitution.body().name(), why)));
+  /** Returns how a body decides each kind of business, by its path in the body's section. */
+  static Map<String, Voting> votingMethods(Constitution constitution) {
+    Map<String, Voting> methods = new LinkedHashMap<>(Map.of("decides by", constitution.voting()));
+    constitution
+        .business()
+        .forEach(
+            (id, kind) ->
+                kind.voting().ifPresent(own -> methods.put("business." + id + ".decides by", own)));
+    return methods;
   }
 
   private static Stream<String> reasons(Voting voting, List<Seat> seats) {
     if (voting instanceof VotingNotSet notSet) {
       return notSet.recommended().stream().flatMap(recommended -> reasons(recommended, seats));
     }
-    Stream<String> noVoters =
-        electorate(voting).stream()
-            .filter(voters -> voters.of(seats).isEmpty())
-            .map(voters -> "no member from " + voters.label() + " has a vote");
-    return voting instanceof Hurdles hurdles && !hurdles.electorate().of(seats).isEmpty()
+    if (voting.electorate().of(seats).isEmpty()) {
+      return Stream.of("no member from " + voting.electorate().label() + " has a vote");
+    }
+    return voting instanceof Hurdles hurdles
         ? hurdles.hurdles().stream().flatMap(hurdle -> reasons(hurdles, hurdle, seats))
-        : noVoters;
+        : Stream.empty();
   }
 
   private static Stream<String> reasons(Hurdles hurdles, Hurdle hurdle, List<Seat> seats) {
@@ -71,23 +60,5 @@ final class UnwinnableVoteCheck implements SemanticChecks.Check {
     return hurdle.bar().isReachableBy(maximum)
         ? Stream.empty()
         : Stream.of("it needs " + hurdle.displayText() + ", but all the votes total " + maximum);
-  }
-
-  private static Optional<Electorate> electorate(Voting voting) {
-    if (voting instanceof Majority majority) {
-      return Optional.of(majority.electorate());
-    }
-    if (voting instanceof CastingVote castingVote) {
-      return Optional.of(castingVote.electorate());
-    }
-    if (voting instanceof Hurdles hurdles) {
-      return Optional.of(hurdles.electorate());
-    }
-    if (voting instanceof AllAye allAye) {
-      return Optional.of(allAye.electorate());
-    }
-    return voting instanceof Unanimity unanimity
-        ? Optional.of(unanimity.electorate())
-        : Optional.empty();
   }
 }

@@ -130,25 +130,23 @@ public final class FrameworkParseContext {
 
   private Field fact(YamlSection section) {
     section.optionalText("event").ifPresent(event -> events.put(section.id(), event.text()));
-    Field field =
-        new FieldParser(this)
-            .field(section.id(), section)
-            .with(
-                new FactRules(
-                    section.flag("stays yes", false),
-                    section.flag("newly required", false),
-                    section.texts("yes if").stream().map(YamlNode.Text::text).toList()));
-    if (field.factRules().staysYes() && field.kind() != FieldKind.YES_NO) {
+    Field field = new FieldParser(this).field(section.id(), section);
+    FactRules factRules =
+        new FactRules(
+            section.flag("stays yes", false),
+            section.flag("newly required", false),
+            section.texts("yes if").stream().map(YamlNode.Text::text).toList());
+    if (factRules.staysYes() && field.kind() != FieldKind.YES_NO) {
       section.reportError(Kind.NOT_TOGETHER, "stays yes", "an answer that is not yes or no");
     }
-    Field placed = section.flag("may lie ahead", false) ? field.allowingFuture() : field;
+    boolean future = section.flag("may lie ahead", false) || field.allowsFuture();
     Optional<YamlNode.Text> before = section.optionalText("not before");
     before.ifPresent(
         text -> {
           names.check(SymbolKind.FACT, text);
           orders.put(section.id(), text);
         });
-    return before.map(YamlNode.Text::text).map(placed::notBefore).orElse(placed);
+    return field.asFact(future, before.map(YamlNode.Text::text), factRules);
   }
 
   Optional<Field> fact(String id) {

@@ -29,10 +29,7 @@ public record NationalRuleParser(YamlNode.Keys root) {
   }
 
   Optional<String> departure(String rule) {
-    return root.at(DEPARTURES).orElse(null) instanceof YamlNode.Keys reasons
-            && reasons.at(rule).orElse(null) instanceof YamlNode.Text reason
-        ? Optional.of(reason.text())
-        : Optional.empty();
+    return root.at(DEPARTURES).flatMap(reasons -> reasons.textAt(rule));
   }
 
   private Stream<String> texts(String key) {

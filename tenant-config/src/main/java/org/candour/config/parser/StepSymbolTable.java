@@ -83,10 +83,7 @@ final class StepSymbolTable {
   }
 
   private static String text(YamlNode node, String key, String otherwise) {
-    return node instanceof YamlNode.Keys keys
-            && keys.at(key).orElse(null) instanceof YamlNode.Text text
-        ? text.text()
-        : otherwise;
+    return node.textAt(key).orElse(otherwise);
   }
 
   /** Returns the description of the referral event. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.config.lint.UnreachableSteps;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.OutcomeEffect;
@@ -108,7 +107,7 @@ public record IdleSettings(ReviewType review, Step step) {
         && review.steps().stream()
             .anyMatch(
                 gate ->
-                    UnreachableSteps.outcomes(gate).stream()
+                    StepGraph.outcomeIds(gate).stream()
                         .filter(
                             outcome ->
                                 !StepGraph.undoesItself(review, gate, outcome)
@@ -155,7 +154,7 @@ public record IdleSettings(ReviewType review, Step step) {
         .flatMap(
             option ->
                 later.stream()
-                    .filter(main -> UnreachableSteps.follows(review, main, step, option.id()))
+                    .filter(main -> StepGraph.follows(review, main, step, option.id()))
                     .map(
                         main ->
                             " would go on to "
@@ -231,7 +230,7 @@ public record IdleSettings(ReviewType review, Step step) {
         .filter(gate -> !StepGraph.outcomes(gate).isEmpty())
         .filter(
             gate ->
-                UnreachableSteps.outcomes(gate).stream()
+                StepGraph.outcomeIds(gate).stream()
                     .noneMatch(outcome -> leadsToBoth(gate, outcome, other)))
         .findFirst()
         .map(gate -> "no outcome of " + quoted(gate) + " leads to both it and " + quoted(other))
@@ -249,13 +248,13 @@ public record IdleSettings(ReviewType review, Step step) {
             && !step.guard().evenWhenClosed()
             && !(step instanceof Step.Endorsement approval && approval.of().equals(gate.id()));
     return !endsFirst
-        && UnreachableSteps.follows(review, step, gate, outcome)
-        && UnreachableSteps.follows(review, other, gate, outcome);
+        && StepGraph.follows(review, step, gate, outcome)
+        && StepGraph.follows(review, other, gate, outcome);
   }
 
   /** A date that is given when work is sent back applies to the next attempt. */
   private boolean sendsBack(Step other) {
-    return UnreachableSteps.outcomes(other).stream()
+    return StepGraph.outcomeIds(other).stream()
         .flatMap(outcome -> StepGraph.repeatedAfter(other, outcome).stream())
         .anyMatch(id -> review.from(id).contains(step.id()));
   }

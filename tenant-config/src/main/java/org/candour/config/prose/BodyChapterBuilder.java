@@ -13,6 +13,7 @@ import org.candour.domain.body.Seat;
 import org.candour.domain.framework.BusinessRules;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.quorum.Quorum;
 import org.candour.domain.quorum.QuorumNotSet;
 import org.candour.domain.quorum.vote.CastingVote;
@@ -118,7 +119,7 @@ final class BodyChapterBuilder {
             .pathway(listing.review())
             .flatMap(type -> type.step(listing.step()));
     String outcome =
-        step.map(StepOutcomeDescriber::of).orElse(List.of()).stream()
+        step.map(StepGraph::outcomes).orElse(List.of()).stream()
             .filter(option -> listing.outcome().equals(Optional.of(option.id())))
             .map(option -> " with the outcome " + FrameworkDisplayNames.quoted(option.label()))
             .findFirst()

@@ -16,6 +16,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepMatcher;
 import org.candour.domain.quorum.Quorum;
 import org.candour.domain.quorum.RemoteAttendanceRule;
@@ -110,7 +111,7 @@ record FrameworkDisplayNames(Framework framework) {
             .findFirst();
     String name = quoted(step.map(Step::name).orElse(matcher.step()));
     List<String> outcomes =
-        step.map(StepOutcomeDescriber::of).orElse(List.of()).stream()
+        step.map(StepGraph::outcomes).orElse(List.of()).stream()
             .filter(option -> matcher.outcomes().contains(option.id()))
             .map(option -> quoted(option.label()))
             .toList();

@@ -5,6 +5,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Sentence;
 
 /** Describes what a duty publishes. */
@@ -73,7 +74,7 @@ record PublicationDescriber(ReviewType type, Step step, ClauseCollector clauses)
   private String answer(String id) {
     return FrameworkDisplayNames.quoted(
         Stream.concat(
-                type.steps().stream().flatMap(each -> StepOutcomeDescriber.of(each).stream()),
+                type.steps().stream().flatMap(each -> StepGraph.outcomes(each).stream()),
                 type.questions().flatMap(field -> field.options().stream()))
             .filter(option -> option.id().equals(id))
             .map(Option::label)

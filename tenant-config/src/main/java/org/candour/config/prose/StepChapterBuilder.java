@@ -13,6 +13,7 @@ import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReasonRequirement;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.rule.Plural;
@@ -64,8 +65,7 @@ final class StepChapterBuilder {
                 GeneralChaptersBuilder.reminders(
                     "The person responsible", schedule, clauses.forKey("reminders")));
     new StepOutcomeDescriber(displayNames, type, step, clauses).addStatements();
-    new QuestionDescriber(
-            displayNames, step.questions(), StepOutcomeDescriber.of(step), this::stepName)
+    new QuestionDescriber(displayNames, step.questions(), StepGraph.outcomes(step), this::stepName)
         .addTo(clauses, rule);
     presentation();
     return new PolicyChapter(
@@ -457,7 +457,7 @@ final class StepChapterBuilder {
   }
 
   private String outcomes(StepGuard.After way) {
-    List<Option> all = type.step(way.step()).map(StepOutcomeDescriber::of).orElse(List.of());
+    List<Option> all = type.step(way.step()).map(StepGraph::outcomes).orElse(List.of());
     return Sentence.or(
         all.stream()
             .filter(option -> way.outcomes().contains(option.id()))

@@ -3,13 +3,13 @@ package org.candour.config.prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.domain.form.Option;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
@@ -18,16 +18,6 @@ import org.candour.domain.rule.Sentence;
 record StepOutcomeDescriber(
     FrameworkDisplayNames displayNames, ReviewType type, Step step, ClauseCollector clauses) {
   private static final String OUTCOMES = "Outcomes";
-
-  /** Returns a step's options, outcomes or answers. */
-  static List<Option> of(Step step) {
-    if (step instanceof Step.Decision decision) {
-      return decision.options().stream().map(o -> new Option(o.id(), o.label())).toList();
-    }
-    return step instanceof Step.Endorsement endorsement
-        ? endorsement.outcomes().stream().map(o -> new Option(o.id(), o.label())).toList()
-        : ((Step.Obligation) step).answers();
-  }
 
   void addStatements() {
     if (step instanceof Step.Obligation duty && duty.agreedFirst()) {
@@ -52,14 +42,16 @@ record StepOutcomeDescriber(
                   .map(endorsementOutcome -> outcome(endorsement, endorsementOutcome))
                   .toList());
       silence(endorsement);
-    } else if (!of(step).isEmpty()) {
+    } else if (!StepGraph.outcomes(step).isEmpty()) {
       clauses
           .forKey("answers")
           .addStatement(
               step.rule(),
               OUTCOMES,
               "One of these responses is required:",
-              of(step).stream().map(option -> RuleDescription.of(option.label())).toList());
+              StepGraph.outcomes(step).stream()
+                  .map(option -> RuleDescription.of(option.label()))
+                  .toList());
       involves((Step.Obligation) step);
     }
   }
@@ -148,7 +140,7 @@ record StepOutcomeDescriber(
         .map(
             option ->
                 type.step(endorsement.of()).stream()
-                    .flatMap(decision -> of(decision).stream())
+                    .flatMap(decision -> StepGraph.outcomes(decision).stream())
                     .filter(candidate -> candidate.id().equals(option))
                     .map(candidate -> FrameworkDisplayNames.quoted(candidate.label()))
                     .findFirst()
@@ -160,7 +152,7 @@ record StepOutcomeDescriber(
   private String ruledOut(Step.Endorsement endorsement, EndorsementOutcome outcome) {
     List<String> options =
         type.step(endorsement.of()).stream()
-            .flatMap(decision -> of(decision).stream())
+            .flatMap(decision -> StepGraph.outcomes(decision).stream())
             .filter(option -> outcome.rulesOut().contains(option.id()))
             .map(option -> FrameworkDisplayNames.quoted(option.label()))
             .toList();

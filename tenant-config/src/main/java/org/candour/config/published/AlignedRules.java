@@ -3,6 +3,7 @@ package org.candour.config.published;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.candour.config.edit.BatchEditor;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.tree.PolicyNode;
@@ -50,7 +51,7 @@ record AlignedRules(String base, String own, String bundled) {
             .map(rule -> rules.getOrDefault(rule.getKey(), rule.getValue()))
             .toList();
     PolicyNode policy = YamlLayout.rootOf(text);
-    return YamlEdits.applyAll(
+    return BatchEditor.apply(
         YamlLayout.of(text).orElseThrow(),
         YamlEdits.between(policy, policy.copy().set(RULES, aligned)));
   }

@@ -3,9 +3,7 @@ package org.candour.config.published;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.store.policy.ChangedSentence;
@@ -14,6 +12,7 @@ import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
@@ -25,7 +24,7 @@ import org.candour.config.prose.PolicyChanges;
 import org.candour.config.prose.PolicyStatement;
 import org.candour.config.repair.DraftExampleRunner;
 import org.candour.config.repair.ExampleProblems;
-import org.candour.domain.framework.Framework;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -108,18 +107,14 @@ public final class DraftPolicies {
       return frameworkErrors(read.frameworkErrors(), policy.text(), formatter, "");
     }
     ExampleProblems examples =
-        ExampleProblems.of(backdated(read.framework().get(), since), read.examples(), policy);
+        ExampleProblems.of(
+            DraftExampleRunner.backdated(read.framework().get(), since), read.examples(), policy);
     return Stream.concat(
             frameworkErrors(
                 examples.frameworkErrors(), policy.examples(), formatter, " of the examples")
                 .stream(),
             examples.failing().stream().map(result -> failing(result, formatter)))
         .toList();
-  }
-
-  /** Backdates a draft to {@code since}, or to before the examples start if that is earlier. */
-  public static Framework backdated(Framework draft, LocalDate since) {
-    return DraftExampleRunner.backdated(draft, since);
   }
 
   /** Returns the validation errors of a text, ignoring its separate examples. */
@@ -171,21 +166,9 @@ public final class DraftPolicies {
 
   /** Returns the text for publication, with its version, effective date and summary of changes. */
   static String withReleaseMetadata(String text, int version, LocalDate from, String summary) {
-    Map<String, String> set = new LinkedHashMap<>();
-    set.put("version", Integer.toString(version));
-    set.put("in force from", from.toString());
-    set.put("changes", summary);
-    String released = text;
-    for (Map.Entry<String, String> entry : set.entrySet()) {
-      boolean exists =
-          YamlLayout.of(released).map(yamlLayout -> yamlLayout.has(entry.getKey())).orElse(false);
-      YamlEdit edit =
-          exists
-              ? new YamlEdit.Put(entry.getKey(), entry.getValue())
-              : new YamlEdit.Add("", Optional.of(entry.getKey()), entry.getValue());
-      released = edit.applyTo(released);
-    }
-    return released;
+    String numbered = YamlEdits.set(text, PolicyPath.of("version"), Integer.toString(version));
+    String dated = YamlEdits.set(numbered, PolicyPath.of("in force from"), from.toString());
+    return YamlEdits.set(dated, PolicyPath.of("changes"), summary);
   }
 
   /** Resets the version, effective date and summary to their values in {@code base}. */
@@ -203,11 +186,7 @@ public final class DraftPolicies {
           baseLayout
               .get()
               .value(key)
-              .<YamlEdit>map(
-                  baseValue ->
-                      now.get().has(key)
-                          ? new YamlEdit.Put(key, baseValue)
-                          : new YamlEdit.Add("", Optional.of(key), baseValue))
+              .map(value -> now.get().editToSet(PolicyPath.of(key), value))
               .orElse(new YamlEdit.Remove(key));
       unsent = edit.applyTo(unsent);
     }

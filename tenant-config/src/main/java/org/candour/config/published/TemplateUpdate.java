@@ -6,6 +6,7 @@ import org.candour.application.common.policytext.PolicyOrigin;
 import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.TemplateCatalogue;
+import org.candour.config.edit.BatchEditor;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.parser.NationalRuleParser;
@@ -87,7 +88,7 @@ final class TemplateUpdate {
         narrowed.items("rules").stream()
             .filter(rule -> rules.contains(rule.text("rule")))
             .toList());
-    return YamlEdits.applyAll(
+    return BatchEditor.apply(
         YamlLayout.of(whole).orElseThrow(), YamlEdits.between(YamlLayout.rootOf(whole), narrowed));
   }
 

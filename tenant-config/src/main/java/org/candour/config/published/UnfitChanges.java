@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.config.FrameworkReader;
+import org.candour.config.edit.BatchEditor;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
@@ -42,7 +43,7 @@ final class UnfitChanges {
                   conflicts.add(
                       new ThreeWayMerge.Conflict(
                           path, own.value(path), merged.value(path), List.of())));
-      text = YamlEdits.applyAll(merged, reversals);
+      text = BatchEditor.apply(merged, reversals);
     }
     return new ThreeWayMerge(text, conflicts);
   }

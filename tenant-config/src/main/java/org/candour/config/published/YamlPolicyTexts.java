@@ -22,7 +22,6 @@ import org.candour.application.common.store.StoredCalendar;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.BundledFrameworks;
-import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.NormalisedDocument;
 import org.candour.config.TemplateCatalogue;
@@ -34,7 +33,6 @@ import org.candour.config.edit.TextDistance;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.error.ErrorCollector;
-import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.form.IdCollisionResolver;
 import org.candour.config.form.RuleNumberCollisionResolver;
@@ -311,15 +309,7 @@ public class YamlPolicyTexts implements PolicyTextService {
 
   @Override
   public Framework framework(ByteString text) {
-    FrameworkReadResult reading = new FrameworkReader().read(text.array());
-    return reading
-        .framework()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    reading.frameworkErrors().stream()
-                        .map(FrameworkError::describe)
-                        .collect(Collectors.joining("\n"))));
+    return new FrameworkReader().read(text.array()).orThrow();
   }
 
   @Override

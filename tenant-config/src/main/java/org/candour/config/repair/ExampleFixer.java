@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.config.edit.BatchEditor;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
@@ -14,7 +15,6 @@ import org.candour.domain.framework.Framework;
 
 /** Writes the actual results of failing examples into their text, as their expectations. */
 record ExampleFixer(Framework framework, String yaml) {
-  private static final String EXAMPLES = "examples";
 
   /** The kinds of refusal that do not come from a policy rule. */
   private static final Set<String> IMPOSSIBLE = Set.of("rule", "input", "integrity", "stale");
@@ -35,7 +35,7 @@ record ExampleFixer(Framework framework, String yaml) {
       if (edits.isEmpty()) {
         return text;
       }
-      text = YamlEdits.below(EXAMPLES, text, edits);
+      text = BatchEditor.apply(layout, edits);
       failing = DraftExampleRunner.of(framework, text).failingOf(ids);
     }
     return text;

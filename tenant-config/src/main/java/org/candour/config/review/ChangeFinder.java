@@ -17,7 +17,6 @@ import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ReturnQuestions;
 import org.candour.config.form.SectionNames;
 import org.candour.config.form.SharedRule;
-import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.config.prose.PolicyClause;
@@ -191,7 +190,7 @@ final class ChangeFinder {
                 at.parent()
                     .child(link.step())
                     .stepIn(other)
-                    .filter(step -> UnreachableSteps.outcomes(step).containsAll(link.outcomes()))
+                    .filter(step -> StepGraph.outcomeIds(step).containsAll(link.outcomes()))
                     .isEmpty());
   }
 

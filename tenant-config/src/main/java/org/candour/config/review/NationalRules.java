@@ -27,6 +27,7 @@ import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Rule;
@@ -439,16 +440,16 @@ final class NationalRules {
       }
       boolean direct =
           step.guard().prerequisites().anyMatch(way -> way.step().equals(earlier.id()));
-      List<String> outcomes = UnreachableSteps.outcomes(earlier);
+      List<String> outcomes = StepGraph.outcomeIds(earlier);
       boolean always =
-          outcomes.stream().allMatch(old -> UnreachableSteps.follows(review, step, earlier, old));
-      for (String outcome : UnreachableSteps.outcomes(kept.get())) {
+          outcomes.stream().allMatch(old -> StepGraph.follows(review, step, earlier, old));
+      for (String outcome : StepGraph.outcomeIds(kept.get())) {
         boolean known = outcomes.contains(outcome);
         boolean expected =
             known
-                ? UnreachableSteps.follows(review, step, earlier, outcome)
+                ? StepGraph.follows(review, step, earlier, outcome)
                 : direct && always && kept.get().effect(outcome).reopens().isEmpty();
-        if (expected && !UnreachableSteps.follows(next, now, kept.get(), outcome)) {
+        if (expected && !StepGraph.follows(next, now, kept.get(), outcome)) {
           return Optional.of(
               known
                   ? "no longer follows “" + UnreachableSteps.label(earlier, outcome) + "”"

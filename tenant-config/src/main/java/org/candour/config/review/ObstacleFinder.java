@@ -119,9 +119,9 @@ record ObstacleFinder(
         .filter(gate -> leadsTo(gate.id(), step))
         .flatMap(
             gate ->
-                UnreachableSteps.outcomes(gate).stream()
+                StepGraph.outcomeIds(gate).stream()
                     .filter(outcome -> gate.effect(outcome).reopens().isEmpty())
-                    .filter(outcome -> !UnreachableSteps.follows(after, step, gate, outcome))
+                    .filter(outcome -> !StepGraph.follows(after, step, gate, outcome))
                     .map(
                         outcome ->
                             "does not follow “" + UnreachableSteps.label(gate, outcome) + "”"));
@@ -194,7 +194,7 @@ record ObstacleFinder(
   private List<String> endings(Step target) {
     List<String> found = new ArrayList<>();
     for (Step closer : after.steps()) {
-      for (String outcome : UnreachableSteps.outcomes(closer)) {
+      for (String outcome : StepGraph.outcomeIds(closer)) {
         if (isNewEnding(closer, outcome)
             && drops(closer, outcome, target)
             && after.steps().stream()
@@ -230,8 +230,7 @@ record ObstacleFinder(
     // A step that an existing decision's new outcome does not lead to is on another of its
     // branches.
     boolean affected =
-        before.step(closer.id()).isEmpty()
-            || UnreachableSteps.follows(after, step, closer, outcome);
+        before.step(closer.id()).isEmpty() || StepGraph.follows(after, step, closer, outcome);
     return ruleOf(step).isPresent()
         && !step.guard().evenWhenClosed()
         && !settledFirst
@@ -241,14 +240,14 @@ record ObstacleFinder(
 
   private boolean shareBranch(Step first, Step second) {
     return after.steps().stream()
-        .filter(gate -> !UnreachableSteps.outcomes(gate).isEmpty())
+        .filter(gate -> !StepGraph.outcomeIds(gate).isEmpty())
         .allMatch(
             gate ->
-                UnreachableSteps.outcomes(gate).stream()
+                StepGraph.outcomeIds(gate).stream()
                     .anyMatch(
                         outcome ->
-                            UnreachableSteps.follows(after, first, gate, outcome)
-                                && UnreachableSteps.follows(after, second, gate, outcome)));
+                            StepGraph.follows(after, first, gate, outcome)
+                                && StepGraph.follows(after, second, gate, outcome)));
   }
 
   private String quoted(String step) {

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.config.edit.BatchEditor;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.form.EditablePolicy;
@@ -63,10 +64,12 @@ public record OrganisationMerge(String former, String successor) {
     return new PolicyText(
         applyTo(policy),
         YamlLayout.of(examples)
-            .flatMap(layout -> layout.node("examples").optional())
+            .filter(layout -> layout.has("examples"))
             .map(
-                all ->
-                    YamlEdits.below("examples", examples, YamlEdits.between(all, inExamples(all))))
+                layout -> {
+                  PolicyNode all = layout.node("examples");
+                  return BatchEditor.apply(layout, YamlEdits.between(all, inExamples(all)));
+                })
             .orElse(examples));
   }
 
@@ -87,7 +90,7 @@ public record OrganisationMerge(String former, String successor) {
     if (merged.has("examples")) {
       merged.put("examples", inExamples(merged.get("examples")));
     }
-    return YamlEdits.applyAll(policy.layout(), YamlEdits.between(policy.root(), merged));
+    return BatchEditor.apply(policy.layout(), YamlEdits.between(policy.root(), merged));
   }
 
   /** Repoints references, and renames the seats that were named after the former agency. */

@@ -177,11 +177,11 @@ final class PolicyPrompts {
     PolicyPath at = PolicyPath.ofStep(review, finding.step());
     Step step = review.step(finding.step()).orElseThrow();
     List<String> continuing =
-        UnreachableSteps.outcomes(closer).stream()
+        StepGraph.outcomeIds(closer).stream()
             .filter(
                 outcome ->
                     !closer.effect(outcome).closes()
-                        && UnreachableSteps.follows(review, step, closer, outcome))
+                        && StepGraph.follows(review, step, closer, outcome))
             .toList();
     List<Choice> choices = new ArrayList<>(List.of(KEEP_STEP));
     if (!finding.never() && !continuing.isEmpty()) {

@@ -1,15 +1,16 @@
 package org.candour.config.yaml;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /** Synonyms that authors commonly write for a key because other forms and tools use them. */
 final class KeySynonyms {
-  private static final Map<String, String[]> KEYS = new HashMap<>();
+  private static final Map<String, List<String>> KEYS = new HashMap<>();
 
   static {
     register("when", "if", "only if", "condition", "applies to", "in case", "where");
@@ -46,14 +47,7 @@ final class KeySynonyms {
 
   private static void register(String key, String... others) {
     for (String other : others) {
-      KEYS.merge(
-          other,
-          new String[] {key},
-          (a, b) -> {
-            String[] both = Arrays.copyOf(a, a.length + 1);
-            both[a.length] = key;
-            return both;
-          });
+      KEYS.computeIfAbsent(other, word -> new ArrayList<>()).add(key);
     }
   }
 
@@ -65,7 +59,7 @@ final class KeySynonyms {
     if (word.equals("of") && known.contains("within")) {
       return Optional.of("within: 5 working days, of: referral");
     }
-    return Arrays.stream(KEYS.getOrDefault(word.toLowerCase(Locale.ROOT), new String[0]))
+    return KEYS.getOrDefault(word.toLowerCase(Locale.ROOT), List.of()).stream()
         .filter(known::contains)
         .findFirst();
   }

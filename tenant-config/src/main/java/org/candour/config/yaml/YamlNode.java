@@ -16,6 +16,13 @@ public sealed interface YamlNode {
   /** Returns the node's type as worded in error messages, such as "text". */
   String shape();
 
+  /** Returns the text under a key, if this is a mapping that has one. */
+  default Optional<String> textAt(String key) {
+    return this instanceof Keys keys && keys.at(key).orElse(null) instanceof Text text
+        ? Optional.of(text.text())
+        : Optional.empty();
+  }
+
   /** A scalar. There is no implicit typing: {@code no} and dates remain text. */
   record Text(SourceLocation location, String text) implements YamlNode {
     @Override

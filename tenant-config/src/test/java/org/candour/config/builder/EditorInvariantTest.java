@@ -19,7 +19,6 @@ import org.candour.config.example.PlayedReview;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.NewSourceDocument;
 import org.candour.config.form.ParsedDraft;
-import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.pathway.StepType;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
@@ -243,11 +242,11 @@ class EditorInvariantTest {
     List<Step> kept =
         before.steps().stream().filter(step -> review.step(step.id()).isPresent()).toList();
     for (Step gate : kept) {
-      for (String outcome : UnreachableSteps.outcomes(gate)) {
+      for (String outcome : StepGraph.outcomeIds(gate)) {
         for (Step step : kept) {
-          assertThat(UnreachableSteps.follows(review, step, gate, outcome))
+          assertThat(StepGraph.follows(review, step, gate, outcome))
               .as("%s follows %s=%s", step.id(), gate.id(), outcome)
-              .isEqualTo(UnreachableSteps.follows(before, step, gate, outcome));
+              .isEqualTo(StepGraph.follows(before, step, gate, outcome));
         }
       }
     }

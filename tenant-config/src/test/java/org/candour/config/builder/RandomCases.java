@@ -16,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.config.example.PlayedReview;
-import org.candour.config.lint.UnreachableSteps;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
@@ -135,7 +134,7 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
   Stream<ReviewType> opened(Step step, String outcome) {
     return review.steps().stream()
         .filter(later -> review.precedes(step.id(), later.id()))
-        .filter(later -> UnreachableSteps.follows(review, later, step, outcome))
+        .filter(later -> StepGraph.follows(review, later, step, outcome))
         .flatMap(later -> later.opens().flatMap(framework::pathway).stream());
   }
 
@@ -312,7 +311,7 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
                     goals.stream()
                         .allMatch(
                             goal ->
-                                UnreachableSteps.follows(review, goal, step, id)
+                                StepGraph.follows(review, goal, step, id)
                                     && (goal.guard().evenWhenClosed()
                                         || !step.effect(id).closes())))
             .toList();

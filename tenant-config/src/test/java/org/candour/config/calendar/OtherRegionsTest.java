@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
+import org.candour.config.PolicyFixtures;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,10 +90,8 @@ class OtherRegionsTest {
 
   private static FrameworkReadResult inRegion(String region) {
     String text = new String(BundledFrameworks.text(BundledFrameworks.example()), UTF_8);
-    return new FrameworkReader()
-        .read(
-            text.replaceFirst("bank holidays: [a-z-]+", "bank holidays: " + region)
-                .getBytes(UTF_8));
+    return PolicyFixtures.read(
+        text.replaceFirst("bank holidays: [a-z-]+", "bank holidays: " + region));
   }
 
   /** The error for an unknown region lists the valid regions. */

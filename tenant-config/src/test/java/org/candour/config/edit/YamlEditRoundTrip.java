@@ -11,8 +11,7 @@ import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Changes, adds to and removes every part of every bundled framework, one at a time. Each edit
- * verifies itself, and undoing it must restore the same bytes. A numeric argument n samples every
- * nth part.
+ * verifies itself, and undoing it must restore the same bytes.
  */
 public final class YamlEditRoundTrip {
   /** Strings that YAML would misread without quotation marks. */
@@ -63,11 +62,6 @@ public final class YamlEditRoundTrip {
 
   private final Map<String, Integer> counts = new LinkedHashMap<>();
   private int turn;
-
-  /** Checks all parts of all frameworks, or every nth part. */
-  public static void main(String[] arguments) {
-    System.out.println(run(arguments.length == 0 ? 1 : Integer.parseInt(arguments[0])));
-  }
 
   /**
    * Returns the number of successes of each operation, with failures counted under a separate key.

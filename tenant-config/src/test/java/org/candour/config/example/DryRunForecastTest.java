@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.candour.config.BundledFrameworks;
-import org.candour.config.FrameworkReader;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.body.Actor;
 import org.candour.domain.framework.Framework;
@@ -102,11 +102,7 @@ class DryRunForecastTest {
               .replaceAll(
                   found ->
                       "within: " + (Integer.parseInt(found.group(1)) + 1) + " " + found.group(2));
-      Framework draft =
-          new FrameworkReader()
-              .read(longer.getBytes(StandardCharsets.UTF_8))
-              .framework()
-              .orElseThrow();
+      Framework draft = PolicyFixtures.read(longer).framework().orElseThrow();
       kinds.addAll(
           compared(
               framework, draft, runExamples(framework, BundledExamples.of(partnership).suite())));

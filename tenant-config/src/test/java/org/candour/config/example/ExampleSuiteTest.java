@@ -3,11 +3,10 @@ package org.candour.config.example;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.ValidFrameworkFixture;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.error.FrameworkError;
@@ -30,8 +29,7 @@ class ExampleSuiteTest {
       """;
 
   private static FrameworkReadResult read(String examples) {
-    return new FrameworkReader()
-        .read((ValidFrameworkFixture.TEXT + examples).getBytes(StandardCharsets.UTF_8));
+    return PolicyFixtures.read((ValidFrameworkFixture.TEXT + examples));
   }
 
   private static ExampleResult only(String example) {

@@ -3,13 +3,12 @@ package org.candour.config.form;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.FrameworkReader;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.tree.PolicyPath;
@@ -84,8 +83,7 @@ class PolicySectionFormTest {
     PolicyFormSubmission submission = name -> all.getOrDefault(name, List.of());
     assertEquals(List.of(), form.validate(submission));
     String changed = YamlEdits.apply(form.policy().yaml(), form.edits(submission));
-    List<FrameworkError> errors =
-        new FrameworkReader().read(changed.getBytes(StandardCharsets.UTF_8)).frameworkErrors();
+    List<FrameworkError> errors = PolicyFixtures.read(changed).frameworkErrors();
     assertTrue(
         errors.isEmpty(), () -> errors.stream().map(FrameworkError::describe).toList().toString());
     return changed;

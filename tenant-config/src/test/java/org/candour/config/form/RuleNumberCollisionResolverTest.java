@@ -2,11 +2,10 @@ package org.candour.config.form;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.FrameworkReader;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.error.FrameworkError;
@@ -43,10 +42,9 @@ class RuleNumberCollisionResolverTest {
     assertEquals(List.of(), merge.conflicts());
     assertEquals(
         List.of(),
-        new FrameworkReader()
-            .read(merge.text().getBytes(StandardCharsets.UTF_8)).frameworkErrors().stream()
-                .map(FrameworkError::describe)
-                .toList());
+        PolicyFixtures.read(merge.text()).frameworkErrors().stream()
+            .map(FrameworkError::describe)
+            .toList());
     return merge.text();
   }
 

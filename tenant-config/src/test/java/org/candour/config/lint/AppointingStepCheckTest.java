@@ -1,10 +1,9 @@
 package org.candour.config.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.PolicyFixtures.read;
 
-import java.nio.charset.StandardCharsets;
 import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,10 +37,6 @@ class AppointingStepCheckTest {
             write: { duty: Report written, who: author, after: [hire], rule: ES-A-01 }
             warn: { duty: Board warned, who: manager, rule: ES-A-01, when: { figure: spent, more than: budget } }
       """;
-
-  private static FrameworkReadResult read(String text) {
-    return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
-  }
 
   @Test
   void accepts_a_step_that_appoints_to_a_per_review_post() {

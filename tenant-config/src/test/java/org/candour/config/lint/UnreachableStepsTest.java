@@ -52,7 +52,7 @@ class UnreachableStepsTest {
           Map.of("duty", "Task " + step.getKey(), "who", "business-manager", "rule", "NA-C-05"));
       text = new YamlEdit.Add(PATH, Optional.of(step.getKey()), keys).applyTo(text);
     }
-    return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
+    return PolicyFixtures.read(text);
   }
 
   private static Map<String, UnreachableSteps.Finding> findings(FrameworkReadResult read) {

@@ -60,10 +60,9 @@ public final class RuleCoverage {
    * The result of mutation testing.
    *
    * @param tried the number of mutants that parsed
-   * @param unread the number that the parser rejected, which could never be published
    * @param unnoticed descriptions of the mutants that no example detected
    */
-  public record MutationReport(int tried, int unread, List<String> unnoticed) {
+  public record MutationReport(int tried, List<String> unnoticed) {
     /** Returns the percentage of mutants detected. */
     public int detectedPercent() {
       return tried == 0 ? 100 : (tried - unnoticed.size()) * 100 / tried;
@@ -95,7 +94,7 @@ public final class RuleCoverage {
     List<String> unnoticed =
         outcomes.stream().flatMap(Optional::stream).filter(w -> !w.isEmpty()).sorted().toList();
     int tried = (int) outcomes.stream().filter(Optional::isPresent).count();
-    return new MutationReport(tried, outcomes.size() - tried, unnoticed);
+    return new MutationReport(tried, unnoticed);
   }
 
   private static Stream<String> replacedPaths(YamlNode node, String path) {

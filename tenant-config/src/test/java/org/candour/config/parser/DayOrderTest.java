@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.appointment.Appointment;
@@ -89,8 +88,7 @@ class DayOrderTest {
   private final List<JournalEntry> journal = new ArrayList<>();
 
   private static FrameworkReadResult read(String order) {
-    return new FrameworkReader()
-        .read(TEXT.replace("ORDER", order).getBytes(StandardCharsets.UTF_8));
+    return PolicyFixtures.read(TEXT.replace("ORDER", order));
   }
 
   private static Value date(String text) {

@@ -2,14 +2,11 @@ package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
-import org.candour.config.error.FrameworkError;
+import org.candour.config.PolicyFixtures;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReturnEvent;
@@ -26,14 +23,8 @@ import org.junit.jupiter.api.Test;
 class AgencyReturnTest {
   private static final String SECRET = "An informant told us.";
   private static final String FRAMEWORK =
-      """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: First version.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      PolicyFixtures.HEADER
+          + """
       tags: { business-unit: the business unit }
       agencies:
         council: { name: Northshire Council }
@@ -83,11 +74,9 @@ class AgencyReturnTest {
 
   /** Referred on Monday 2 March 2026, so returns are due on the 9th. */
   private static CaseDriver named() {
-    FrameworkReadResult result =
-        new FrameworkReader().read(FRAMEWORK.getBytes(StandardCharsets.UTF_8));
-    assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
+
     CaseDriver c =
-        CaseDriver.of(result.framework().orElseThrow()).post("manager", "director", "chair");
+        CaseDriver.of(PolicyFixtures.parse(FRAMEWORK)).post("manager", "director", "chair");
     c.worksFor("officer", "force").by("manager").refers("appraisal", "council", Map.of(), Map.of());
     return c.does(c.agencies("force"));
   }

@@ -1,15 +1,13 @@
 package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.PolicyFixtures.read;
 
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
 import org.candour.config.PolicyFixtures;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.error.FrameworkError;
@@ -60,10 +58,6 @@ class BoardCriteriaTest {
           .seat("pat", "police-force", BOARD, "police")
           .by(MANAGER)
           .on("2026-09-07");
-
-  private static FrameworkReadResult read(String text) {
-    return new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8));
-  }
 
   private JournalEvent decision(String option, Map<String, Value> criteria) {
     Map<String, Value> answers = new HashMap<>(criteria);

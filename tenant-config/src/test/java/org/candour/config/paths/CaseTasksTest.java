@@ -2,15 +2,12 @@ package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
-import org.candour.config.error.FrameworkError;
+import org.candour.config.PolicyFixtures;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.AgencyEvent;
@@ -33,14 +30,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The tasks of a case")
 class CaseTasksTest {
   private static final String FRAMEWORK =
-      """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: First version.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      PolicyFixtures.HEADER
+          + """
       tags: { business-unit: the business unit, independent-chair: the chair, partner: the partners }
       agencies:
         council: { name: Northshire Council, is: partner }
@@ -197,10 +188,8 @@ class CaseTasksTest {
   }
 
   private static CaseDriver unseated(String framework) {
-    FrameworkReadResult result =
-        new FrameworkReader().read(framework.getBytes(StandardCharsets.UTF_8));
-    assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
-    return CaseDriver.of(result.framework().orElseThrow()).post("manager", "director", "chair");
+
+    return CaseDriver.of(PolicyFixtures.parse(framework)).post("manager", "director", "chair");
   }
 
   private List<Task> tasks(String person) {

@@ -1,6 +1,7 @@
 package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.PolicyFixtures.parse;
 import static org.candour.config.paths.CaseDriver.choice;
 import static org.candour.config.paths.CaseDriver.day;
 import static org.candour.config.paths.CaseDriver.text;
@@ -9,6 +10,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.config.PolicyFixtures;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -29,14 +31,8 @@ class DeathNoticesTest {
   private static final String TWIN = "relative-1";
   private static final Framework POLICY =
       parse(
-          """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: None.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+          PolicyFixtures.HEADER
+              + """
       tags: { local-authority: the council, business-unit: the business unit }
       agencies:
         council: { name: Northshire Council, is: local-authority }
@@ -74,12 +70,6 @@ class DeathNoticesTest {
           .does(
               new FamilyEvent.RelativeAdded(TWIN, Map.of("name", text("Jonah Reed"))),
               new FamilyEvent.SubjectRecorded(TWIN, Map.of("outcome", choice("hurt"))));
-
-  private static Framework parse(String yaml) {
-    var result = ListsCase.read(yaml);
-    assertThat(result.frameworkErrors()).isEmpty();
-    return result.framework().orElseThrow();
-  }
 
   static List<String> twins() {
     return List.of("subject", TWIN);

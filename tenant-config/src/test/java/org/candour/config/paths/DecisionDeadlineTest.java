@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
 import java.util.Map;
+import org.candour.config.PolicyFixtures;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.StatutoryClock;
@@ -22,7 +23,8 @@ class DecisionDeadlineTest {
             .replace("decide: {", DEADLINE)
             .replace("shown: {", "shown: { within: 6 months, of: decide, " + caption);
     CaseDriver driver =
-        CaseDriver.of(ListsCase.read(policy).framework().orElseThrow()).post("manager", "director");
+        CaseDriver.of(PolicyFixtures.read(policy).framework().orElseThrow())
+            .post("manager", "director");
     return driver.by("manager").refers("appraisal", "council", Map.of(), Map.of());
   }
 
@@ -48,7 +50,8 @@ class DecisionDeadlineTest {
             .replace("shown: {", "shown: { within: 1 month, of: referral, clock: Report due,")
             .replaceFirst("(?m)^( +)concept:", "$1" + declared + "\n$0");
     CaseDriver driver =
-        CaseDriver.of(ListsCase.read(policy).framework().orElseThrow()).post("manager", "director");
+        CaseDriver.of(PolicyFixtures.read(policy).framework().orElseThrow())
+            .post("manager", "director");
     driver.by("manager").refers("appraisal", "council", Map.of(), Map.of());
 
     assertThat(FirstLimit.of(driver.review()).map(FirstLimit::due)).contains(due);

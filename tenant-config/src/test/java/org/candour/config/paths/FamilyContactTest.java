@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
@@ -201,9 +202,9 @@ class FamilyContactTest {
   }
 
   private List<String> near(String day) {
-    return SignificantDate.near(
-            LocalDate.parse(day),
-            SignificantDate.NEAR_DAYS,
+    return SignificantDate.between(
+            LocalDate.parse(day).minusDays(SignificantDate.NEAR_DAYS),
+            LocalDate.parse(day).plusDays(SignificantDate.NEAR_DAYS),
             seenBy("manager").family(),
             c.facts(),
             c.journal())
@@ -223,8 +224,8 @@ class FamilyContactTest {
         "in place of: [smart] | in place of: [clever]"
       })
   void contradictory_keys_are_reported(String good, String bad) {
-    assertThat(ListsCase.read(ListsCase.FRAMEWORK).frameworkErrors()).isEmpty();
-    assertThat(ListsCase.read(ListsCase.FRAMEWORK.replace(good, bad)).frameworkErrors())
+    assertThat(PolicyFixtures.read(ListsCase.FRAMEWORK).frameworkErrors()).isEmpty();
+    assertThat(PolicyFixtures.read(ListsCase.FRAMEWORK.replace(good, bad)).frameworkErrors())
         .extracting(FrameworkError::kind)
         .containsExactly(FrameworkError.Kind.NOT_TOGETHER);
   }

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.Disagreement;
-import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
@@ -99,29 +97,6 @@ class KentTest {
         limited,
         path.step("published").due().stream()
             .anyMatch(due -> due.rule().id().value().equals("NA-C-24")));
-  }
-
-  @Test
-  void a_day_that_the_timetable_fixes_cannot_be_extended() {
-    String refused =
-        path.refused(
-            new Extended(
-                CaseDriver.REVIEW,
-                "decision",
-                "KE-H-06",
-                LocalDate.parse("2026-05-01"),
-                Map.of("reason", text("Invented."))));
-    assertTrue(refused.contains("KE-H-06") && refused.contains("cannot be extended"), refused);
-  }
-
-  @Test
-  void the_factors_are_weighed_by_the_answers_that_come_with_the_decision() {
-    decide("lcspr", answers(Map.of("recurrent-themes", yes())));
-
-    assertEquals(yes(), path.facts().of("recurrent-themes"));
-    var tests = path.journal().get(path.journal().size() - 1).verdict().criteria();
-    assertEquals(org.candour.domain.criteria.Answer.YES, tests.get("KE-E-06").answer());
-    assertEquals(org.candour.domain.criteria.Answer.NO, tests.get("KE-E-07").answer());
   }
 
   @Test

@@ -1,12 +1,9 @@
 package org.candour.config.paths;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
-import org.candour.config.error.FrameworkError;
+import org.candour.config.PolicyFixtures;
 import org.candour.domain.body.Actor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryBasis;
@@ -23,14 +20,8 @@ import org.candour.engine.validation.Strictness;
 /** A small framework with every list key, and a case under it that has been decided. */
 final class ListsCase {
   static final String FRAMEWORK =
-      """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: First version.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      PolicyFixtures.HEADER
+          + """
       tags: { business-unit: the business unit, scrutineer: the scrutineer }
       agencies:
         council: { name: Northshire Council }
@@ -73,23 +64,9 @@ final class ListsCase {
             again: { decision: Further work, who: director, rule: NS-G-01, for each: unchanged result, options: { more: More actions }, if they disagree: not set }
       """;
 
-  private static final Framework PARSED = parse();
+  private static final Framework PARSED = PolicyFixtures.parse(FRAMEWORK);
 
   private ListsCase() {}
-
-  private static Framework parse() {
-    FrameworkReadResult result = read(FRAMEWORK);
-    return result
-        .framework()
-        .orElseThrow(
-            () ->
-                new AssertionError(
-                    result.frameworkErrors().stream().map(FrameworkError::describe).toList()));
-  }
-
-  static FrameworkReadResult read(String yaml) {
-    return new FrameworkReader().read(yaml.getBytes(StandardCharsets.UTF_8));
-  }
 
   /** Decided on Monday 2 March 2026. The manager acts next. */
   static CaseDriver decided(String option) {

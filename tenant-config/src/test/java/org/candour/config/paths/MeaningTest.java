@@ -1,6 +1,7 @@
 package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.PolicyFixtures.parse;
 import static org.candour.config.paths.CaseDriver.day;
 import static org.candour.config.paths.CaseDriver.no;
 import static org.candour.config.paths.CaseDriver.text;
@@ -17,7 +18,7 @@ import org.candour.application.cases.Incident;
 import org.candour.application.common.identifiers.AnswerMeanings;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.config.BundledFrameworks;
-import org.candour.config.FrameworkReadResult;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.domain.criteria.CaseSubject;
@@ -46,14 +47,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("What an answer means")
 class MeaningTest {
   private static final String POLICY =
-      """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: None.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      PolicyFixtures.HEADER
+          + """
       tags: { business-unit: the business unit }
       agencies:
         council: { name: Northshire Council }
@@ -116,12 +111,6 @@ class MeaningTest {
     return POLICY.formatted(
         facts.stream().map(written).collect(Collectors.joining("\n  ", "  ", "")),
         facts.stream().map(Fact::id).collect(Collectors.joining(", ")));
-  }
-
-  private static Framework parse(String yaml) {
-    FrameworkReadResult result = ListsCase.read(yaml);
-    assertThat(result.frameworkErrors()).isEmpty();
-    return result.framework().orElseThrow();
   }
 
   /** Refers a case, and asks the school for a return. */
@@ -226,10 +215,10 @@ class MeaningTest {
     assertThat(readBySchool(driver.caseFile(), driver.now())).containsExactly("Jayden Reed");
     assertThat(CaseSubject.of(driver.facts()).names()).containsExactly("Jayden Reed");
     assertThat(sought(driver.caseFile()).names()).contains("Una Vane");
-    assertThat(ListsCase.read(policy(facts, Fact::undeclared)).warnings())
+    assertThat(PolicyFixtures.read(policy(facts, Fact::undeclared)).warnings())
         .extracting(warning -> warning.kind() + " " + warning.location().path())
         .containsExactly("NO_MEANING facts." + id);
-    assertThat(ListsCase.read(policy(facts, Fact::declared)).warnings()).isEmpty();
+    assertThat(PolicyFixtures.read(policy(facts, Fact::declared)).warnings()).isEmpty();
   }
 
   @Test
@@ -255,7 +244,7 @@ class MeaningTest {
   }
 
   private static List<String> errors(Kind kind, String yaml) {
-    List<FrameworkError> errors = ListsCase.read(yaml).frameworkErrors();
+    List<FrameworkError> errors = PolicyFixtures.read(yaml).frameworkErrors();
     assertThat(errors).extracting(FrameworkError::kind).containsExactly(kind);
     return errors.stream().map(FrameworkError::message).toList();
   }
@@ -313,7 +302,7 @@ class MeaningTest {
         fact -> "teulu: { name: Teulu, repeats: { enw: { name: Enw, takes: short text } } }";
 
     assertThat(sought(asked(facts, written).caseFile()).names()).containsExactly("Una Vane");
-    assertThat(ListsCase.read(policy(facts, written)).warnings())
+    assertThat(PolicyFixtures.read(policy(facts, written)).warnings())
         .extracting(warning -> warning.location().path())
         .containsExactly("facts.teulu.repeats.enw");
   }
@@ -357,10 +346,11 @@ class MeaningTest {
             + " options: { ie: { name: Adolygiad, counts as: statutory-review%s }, na: { name: Dim, closes: yes } } }\n"
             + "      hold: { duty: Cynnal, who: manager, rule: NS-G-01, after: [{ decide: ie }] }";
 
-    assertThat(ListsCase.read(policy.formatted("")).warnings())
+    assertThat(PolicyFixtures.read(policy.formatted("")).warnings())
         .extracting(FrameworkError::kind)
         .containsExactly(Kind.NO_KIND_OF_REVIEW);
     assertThat(new PolicyMeanings(parse(policy.formatted(""))).countAmbiguous()).isOne();
-    assertThat(ListsCase.read(policy.formatted(", leads to: adult review")).warnings()).isEmpty();
+    assertThat(PolicyFixtures.read(policy.formatted(", leads to: adult review")).warnings())
+        .isEmpty();
   }
 }

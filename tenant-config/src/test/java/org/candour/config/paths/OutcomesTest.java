@@ -1,12 +1,11 @@
 package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.PolicyFixtures.read;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.assessment.StepDeadline;
@@ -23,14 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("Each outcome says what happens next")
 class OutcomesTest {
   private static final String POLICY =
-      """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: The first version.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      PolicyFixtures.HEADER
+          + """
       tags: { business-unit: the business unit }
       agencies: { council: { name: Northshire Council } }
       posts: { manager: { name: Manager, is: business-unit } }
@@ -72,10 +65,6 @@ class OutcomesTest {
   private static final String SOUND = POLICY.formatted("counts as: other-action");
   private static final ReviewEvent OPENING =
       new ReviewEvent.ReviewOpened("review-2", "thematic", "council", Map.of());
-
-  private static FrameworkReadResult read(String policy) {
-    return new FrameworkReader().read(policy.getBytes(StandardCharsets.UTF_8));
-  }
 
   private static CaseDriver gathered(String policy) {
     assertThat(read(policy).frameworkErrors()).extracting(FrameworkError::describe).isEmpty();

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.config.PolicyFixtures;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
@@ -235,7 +236,7 @@ class RecommendationToImpactTest {
       board: {"""
                     .indent(6)
                     .stripTrailing());
-    return ListsCase.decided(ListsCase.read(yaml).framework().orElseThrow(), "review");
+    return ListsCase.decided(PolicyFixtures.read(yaml).framework().orElseThrow(), "review");
   }
 
   private static JournalEvent with(JournalEvent event, String key, Value value) {

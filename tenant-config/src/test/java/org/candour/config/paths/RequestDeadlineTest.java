@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.UploadContext;
 import org.candour.config.form.ParsedDraft;
 import org.candour.domain.journal.AgencyEvent;
@@ -22,14 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("A deadline that counts from the request")
 class RequestDeadlineTest {
   private static final String FRAMEWORK =
-      """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: First version.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      PolicyFixtures.HEADER
+          + """
       tags: { business-unit: the business unit }
       agencies:
         council: { name: Council }

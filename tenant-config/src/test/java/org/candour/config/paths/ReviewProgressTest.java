@@ -1,15 +1,15 @@
 package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.PolicyFixtures.read;
 
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.common.projection.ProgressProjector;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryFlag;
@@ -23,14 +23,8 @@ import org.junit.jupiter.api.Test;
 
 class ReviewProgressTest {
   private static final String FRAMEWORK =
-      """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: First version.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      PolicyFixtures.HEADER
+          + """
       tags: { business-unit: the business unit }
       agencies:
         council: { name: Northshire Council }
@@ -93,10 +87,6 @@ class ReviewProgressTest {
 
   private static final String OLDER =
       FRAMEWORK.replaceAll("(?m)^ *(stages?|task|done|milestone|clock|needed until):.*\n", "");
-
-  private static FrameworkReadResult read(String yaml) {
-    return new FrameworkReader().read(yaml.getBytes(StandardCharsets.UTF_8));
-  }
 
   /** Referred on Monday 2 March 2026; one of two agencies has answered. */
   private static CaseDriver asked(String yaml) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Map;
+import org.candour.config.PolicyFixtures;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
@@ -14,14 +15,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The approval of a screening decision")
 class ScreeningApprovalTest {
   private static final String POLICY =
-      """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: None.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      PolicyFixtures.HEADER
+          + """
       tags: { business-unit: the business unit }
       agencies: { council: { name: Council }, school: { name: Education } }
       posts: { manager: { name: Manager, is: business-unit }, chair: { name: Chair } }
@@ -46,7 +41,7 @@ class ScreeningApprovalTest {
       """;
 
   private final CaseDriver driver =
-      CaseDriver.of(ListsCase.read(POLICY).framework().orElseThrow())
+      CaseDriver.of(PolicyFixtures.read(POLICY).framework().orElseThrow())
           .post("manager", "chair")
           .by("manager");
 

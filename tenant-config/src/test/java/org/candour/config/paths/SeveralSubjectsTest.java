@@ -1,6 +1,7 @@
 package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.PolicyFixtures.parse;
 import static org.candour.config.paths.CaseDriver.REVIEW;
 import static org.candour.config.paths.CaseDriver.text;
 
@@ -77,12 +78,6 @@ class SeveralSubjectsTest {
   private static final Value YES = new Value.YesNo(true);
   private static final Value NO = new Value.YesNo(false);
   private static final String SIBLING = "relative-1";
-
-  private static Framework parse(String yaml) {
-    var result = ListsCase.read(yaml);
-    assertThat(result.frameworkErrors()).isEmpty();
-    return result.framework().orElseThrow();
-  }
 
   private static Value day(String day) {
     return new Value.Moment(new OnDate(LocalDate.parse(day)));

@@ -3,6 +3,7 @@ package org.candour.config.paths;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.UploadContext;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.form.ParsedDraft;
@@ -15,14 +16,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A policy in which a group decides without a meeting")
 class WithoutMeetingPolicyTest {
   private static final String FRAMEWORK =
-      """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: First version.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      PolicyFixtures.HEADER
+          + """
       tags: { business-unit: the business unit }
       agencies:
         council: { name: Council }

@@ -1,60 +1,40 @@
 package org.candour.config.pathways;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.candour.config.FrameworkReadResult;
-import org.candour.config.FrameworkReader;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.config.error.FrameworkError;
-import org.candour.config.example.Example;
+import org.candour.config.example.ExampleResult;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The framework and its examples are in {@code pathways.yaml}. */
+/**
+ * {@code pathways.yaml} has escalation, silence and endings. {@code after-the-review.yaml} shows
+ * that action plans, learning, publication, families, cost and audits need only steps, duties and
+ * questions.
+ */
 @DisplayName("The pathways of a fictional partnership")
 class PathwaysTest {
-  private static final FrameworkReadResult READING = new FrameworkReader().read(text());
-
-  @Test
-  void read_without_an_error() {
-    assertEquals(
-        List.of(), READING.frameworkErrors().stream().map(FrameworkError::describe).toList());
-  }
-
   @Test
   void read_without_a_warning() {
-    assertEquals(List.of(), READING.warnings().stream().map(FrameworkError::describe).toList());
+    assertThat(read("/pathways.yaml").warnings()).isEmpty();
   }
 
-  @TestFactory
-  Stream<DynamicTest> go_as_its_partnership_expects() {
-    return READING.examples().all().stream()
-        .map(e -> DynamicTest.dynamicTest(e.name() + " (" + e.id() + ")", () -> assertPasses(e)));
+  @ParameterizedTest
+  @ValueSource(strings = {"/pathways.yaml", "/after-the-review.yaml"})
+  void go_as_its_examples_expect(String file) {
+    FrameworkReadResult reading = read(file);
+    assertThat(reading.examples().run(reading.orThrow(), BankHolidays.of("england-and-wales")))
+        .isNotEmpty()
+        .filteredOn(result -> !result.passed())
+        .map(ExampleResult::summary)
+        .isEmpty();
   }
 
-  private static void assertPasses(Example example) {
-    assertEquals(
-        List.of(),
-        READING
-            .examples()
-            .runner(READING.framework().orElseThrow(), BankHolidays.of("england-and-wales"))
-            .result(example)
-            .differences());
-  }
-
-  private static byte[] text() {
-    try (InputStream in = PathwaysTest.class.getResourceAsStream("/pathways.yaml")) {
-      return Objects.requireNonNull(in).readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static FrameworkReadResult read(String file) {
+    return PolicyFixtures.read(PolicyFixtures.resource(file));
   }
 }

@@ -32,8 +32,8 @@ class CastingVoteTest {
       VotingScenario.of(chair, police).votes(chair, NO).votes(police, AYE);
 
   private static Voting rule(How how) {
-    return CastingVoteFixture.of(
-        Electorate.members(), how, Map.of("financial", "financial business"));
+    return new CastingVote(
+        Electorate.members(), how, Map.of("financial", "financial business"), Optional.empty());
   }
 
   private VoteVerdict evaluate(
@@ -163,7 +163,8 @@ class CastingVoteTest {
   @Test
   void a_chair_who_must_vote_in_the_room_has_none_from_elsewhere() {
     Voting inTheRoom =
-        CastingVoteFixture.of(Electorate.members().inTheRoom(), How.SECOND_VOTE, Map.of());
+        new CastingVote(
+            Electorate.members().inTheRoom(), How.SECOND_VOTE, Map.of(), Optional.empty());
     Attendee away = remote(inSeat("leader"));
     VotingScenario table = tie.with(away).cast(Vote.casting(away.person(), AYE));
     VoteVerdict verdict =
