@@ -873,14 +873,14 @@ components:
         drawn: { description: "The number of cases drawn. Absent if hidden from the caller." }
         cases: { description: "The sampled cases that the caller can access, in draw order." }
     SampleCase:
-      x-record: org.candour.api.assurance.scrutiny.SampleResponse$Case
+      x-record: org.candour.application.assurance.scrutiny.SampleView$Drawn
       properties:
         number: { description: "The ranking value: the hex SHA-256 of the seed, a space and the reference." }
         received: { description: When its first referral was received. }
         concepts: { description: "The case's kinds of review, as common categories." }
         notes: { description: The number of scrutineer's notes on the case. }
     SampleAgain:
-      x-record: org.candour.api.assurance.scrutiny.SampleResponse$Again
+      x-record: org.candour.application.assurance.scrutiny.SampleView$Repeated
       description: "The result of repeating the draw now for the caller. Absent if hidden from the caller."
       properties:
         same: { description: Whether the eligible cases and the selection are unchanged. }
@@ -979,7 +979,7 @@ components:
         identical: { description: "In earlier learning, how many others with the same wording, actions and impact it stands for." }
         responses: { description: "Why the partnership did not act." }
     LearningAction:
-      x-record: org.candour.api.assurance.learning.LearningItemResponse$ActionTaken
+      x-record: org.candour.application.assurance.learning.LearningItem$Action
     CaseLearning:
       x-record: org.candour.api.assurance.learning.CaseLearningResponse
       properties:

@@ -1777,7 +1777,7 @@ components:
         byHand: { description: "Other recipients, who must be notified outside the service." }
         told: { type: array, description: "Recipients already emailed, if others remain to be notified.", items: { $ref: "#/components/schemas/Unreached" } }
     NoticeOnItsWay:
-      x-record: org.candour.api.cases.NoticesResponse$Sent
+      x-record: org.candour.application.messaging.mail.NoticeView$Sending
       description: A notice that was sent but has not reached all recipients.
       properties:
         waits: { type: array, description: Recipients for whom delivery is pending., items: { $ref: "#/components/schemas/Unreached" } }
@@ -1874,7 +1874,7 @@ components:
         grounds: { description: "The reasons for access, as text." }
         until: { description: The last day of access granted on request. }
     AccessWaiting:
-      x-record: org.candour.api.cases.access.CaseAccessResponse$Request
+      x-record: org.candour.application.cases.access.AccessView$Waiting
     AccessExcluded:
       x-record: org.candour.api.cases.access.CaseAccessResponse$Excluded
     Cases:
@@ -3131,7 +3131,7 @@ components:
       properties:
         answer: { description: "The answer, as text." }
     PaperEntry:
-      x-record: org.candour.api.cases.PaperResponse$EntryOf
+      x-record: org.candour.engine.access.MergedTable$Line
       properties:
         cells: { description: "One string per column." }
     CaseDeclaration:
@@ -3283,7 +3283,7 @@ components:
         agreedFirst: { description: "Whether a manager of the agency who did not write the return must approve it before it is sent." }
         colleagues: { description: The people who can be asked to approve it. }
     Colleague:
-      x-record: org.candour.api.cases.returns.ReturnResponse$ColleagueResponse
+      x-record: org.candour.application.cases.returns.ReturnView$Colleague
     ManagersWord:
       x-record: org.candour.api.cases.returns.ReturnResponse$ApprovalRequestResponse
       description: The request for a manager's approval.

@@ -470,7 +470,7 @@ components:
       properties:
         cells: { description: "One for each of `headings`." }
     ImportRowMessage:
-      x-record: org.candour.api.common.imports.ImportResponse$RowMessage
+      x-record: org.candour.application.common.imports.ImportPreview$RowMessage
     ImportSheet:
       x-record: org.candour.api.common.imports.ImportResponse$SheetResponse
     ImportColumn:
@@ -484,7 +484,7 @@ components:
     ImportTarget:
       x-record: org.candour.api.common.imports.ImportResponse$TargetResponse
     ImportOption:
-      x-record: org.candour.api.common.imports.ImportResponse$OptionResponse
+      x-record: org.candour.application.common.imports.ImportOption
     ChangedSentence:
       x-record: org.candour.application.common.store.policy.ChangedSentence
       properties:
@@ -552,7 +552,7 @@ components:
             reason: { type: string, maxLength: 20000 }
             confirm: { type: string, enum: [cannot be undone] }
     Finding:
-      x-record: org.candour.api.common.view.FindingResponse
+      x-record: org.candour.domain.criteria.Finding
       description: The result of a criterion, with each sub-condition.
     Owes:
       x-record: org.candour.api.common.view.DueResponse$Owes
@@ -579,7 +579,7 @@ components:
         provisional: { description: Whether the date is provisional because bank holidays are not yet published that far ahead. }
         assumed: { description: "Whether hours are counted from the start of the day because the time is not known." }
     SkippedDay:
-      x-record: org.candour.api.common.view.DeadlineCalculationResponse$Skipped
+      x-record: org.candour.domain.time.SkippedDay
       properties:
         why: { example: Good Friday }
     CalendarVersion:

@@ -887,7 +887,7 @@ components:
         standing: { description: "The id of the standing item in the framework." }
         shows: { description: "The actions that are taken under this item. List them with `GET /actions`." }
     ItemContent:
-      x-record: org.candour.api.meetings.business.ItemContentResponse
+      x-record: org.candour.application.meetings.business.ItemContent
       description: What a case or matter passed to the body with an item. Text that may identify a person is left out.
     MotionVoter:
       x-record: org.candour.api.meetings.business.BusinessResponse$VoterResponse
@@ -1191,7 +1191,7 @@ components:
     FrontSection:
       x-record: org.candour.api.meetings.packs.PackResponse$FrontSectionResponse
     FrontLine:
-      x-record: org.candour.api.meetings.packs.PackResponse$FrontLineResponse
+      x-record: org.candour.document.write.pdf.FrontSection$Line
       properties:
         warning: { description: "Whether the line is emphasised, as for a return that was not received." }
     PackNote:
@@ -1418,7 +1418,7 @@ components:
         counts: { description: Whether the seat counts towards the quorum. }
         votes: { description: Whether the seat has a vote. }
     Candidate:
-      x-record: org.candour.api.meetings.MeetingResponse$CandidateResponse
+      x-record: org.candour.application.meetings.MeetingView$Candidate
     MeetingChangedProblem:
       allOf:
         - $ref: "#/components/schemas/Problem"

@@ -196,7 +196,7 @@ components:
         says: { description: The reason for the failure. }
         next: { description: "The time of the next retry. If absent, manual follow-up is needed." }
     Unreached:
-      x-record: org.candour.api.messaging.mail.MailResponse$Unreached
+      x-record: org.candour.application.messaging.mail.MailView$Unreached
     MailChoice:
       type: object
       required: [daily]

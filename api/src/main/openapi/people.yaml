@@ -489,7 +489,7 @@ components:
       x-record: org.candour.api.people.organisations.OrganisationResponse$ReferrerResponse
       description: Who referred for it through the public form, if the caller can read that referral. The details are unconfirmed and grant no access.
     OrganisationContact:
-      x-record: org.candour.api.people.organisations.OrganisationResponse$ContactResponse
+      x-record: org.candour.application.people.organisations.OrganisationContact
       properties:
         invited: { description: Whether they have yet to accept their invitation. }
     OpenedPartnerships:
@@ -580,7 +580,7 @@ components:
     Partnerships:
       x-record: org.candour.api.people.PartnershipsResource$Partnerships
     Partnership:
-      x-record: org.candour.api.people.PartnershipsResource$Partnership
+      x-record: org.candour.application.common.lists.ListRows$Membership
     Desk:
       x-record: org.candour.api.people.CallerResource$CallerResponse
       properties:

@@ -986,7 +986,7 @@ components:
     PolicyMatches:
       x-record: org.candour.api.policy.PolicySearchResponse
     PolicyMatch:
-      x-record: org.candour.api.policy.PolicySearchResponse$PolicyMatch
+      x-record: org.candour.config.prose.PolicySearch$Result
       properties:
         section: { description: The id of a chapter or glossary. }
         within: { description: The title of the chapter that contains it; empty at the top level. }

@@ -674,7 +674,7 @@ components:
         detail: { description: Who recorded it and when. }
         hidden: { description: Whether the item is hidden from the caller. }
     ErasureImpact:
-      x-record: org.candour.api.records.erasure.StoredDataResponse$ImpactResponse
+      x-record: org.candour.application.records.erasure.ErasureImpact
       description: What an erasure changes besides the chosen items.
       properties:
         formDrafts: { description: "Private drafts of forms, saved as people typed." }
@@ -682,12 +682,12 @@ components:
         packFiles: { description: "Generated pack files that are deleted, and rebuilt on request." }
         savedForms: { description: "Forms saved after a session ended. They are encrypted, so all are deleted." }
     ErasedCopy:
-      x-record: org.candour.api.records.erasure.StoredDataResponse$CopyResponse
+      x-record: org.candour.application.records.copies.Copy
       properties:
         label: { description: "Where the copy is. It never quotes the text, but gives the file name of a meeting's paper." }
         fate: { description: The last three are kept. }
     DraftCounts:
-      x-record: org.candour.api.records.erasure.StoredDataResponse$DraftCounts
+      x-record: org.candour.application.records.erasure.ErasureImpact$Drafts
       properties:
         redacted: { description: "Drafts that quote an erased answer, which is replaced by a marker." }
         kept: { description: Drafts that are left unchanged. }

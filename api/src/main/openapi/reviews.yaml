@@ -571,7 +571,7 @@ components:
       properties:
         note: { description: What was done about it. }
     SignificantDate:
-      x-record: org.candour.api.reviews.contacts.ContactsResponse$DateResponse
+      x-record: org.candour.engine.contacts.SignificantDate
     ActionSaid:
       x-record: org.candour.api.reviews.actions.ActionResponse$ActionUpdateResponse
       properties:
@@ -689,7 +689,7 @@ components:
         uncheckedSections: { description: "The sections that need `check-text` before sign-off. API versions before 2026-12-31 are flagged instead of refused." }
         recordVersion: { description: "Identifies the state of the case record, for `check-text`." }
     ReviewReportGap:
-      x-record: org.candour.api.reviews.reports.ReportResponse$GapResponse
+      x-record: org.candour.application.common.sections.SectionGap
       properties:
         blocking: { description: "Whether it stops the report from being sent for sign-off." }
     ReviewReportSource:
@@ -714,7 +714,7 @@ components:
       x-record: org.candour.api.reviews.reports.ReportResponse$TableResponse
       description: Built from the record. To change it, correct the record.
     ReviewReportAct:
-      x-record: org.candour.api.reviews.reports.ReportResponse$ActResponse
+      x-record: org.candour.application.reviews.reports.ReportView$Act
     ReviewReportSigner:
       x-record: org.candour.api.reviews.reports.ReportResponse$SignerResponse
     ReviewDocuments:
@@ -765,7 +765,7 @@ components:
     ReportTasks:
       x-record: org.candour.api.reviews.reports.ReportTasksResponse
     ReportTask:
-      x-record: org.candour.api.reviews.reports.ReportTasksResponse$TaskResponse
+      x-record: org.candour.application.reviews.reports.ReportTask
       properties:
         dueDate: { description: The last day for sending the report. }
     PublicationEntry:
@@ -923,13 +923,13 @@ components:
       x-record: org.candour.api.reviews.publication.MeetingSearchResource$MeetingSearchResponse
       description: What the search found in a public meeting's text and in each of its papers.
     SearchedDetails:
-      x-record: org.candour.api.reviews.publication.PublicationResponse$SoughtResponse
+      x-record: org.candour.application.common.identifiers.CaseIdentifiers$Sought
       description: The details of one kind that the search looked for, as far as the caller may see them.
     ReleaseSearchPart:
-      x-record: org.candour.api.reviews.publication.PublicationResponse$SearchResponse
+      x-record: org.candour.application.reviews.publication.ReleaseSearch$Part
       description: What the search found in one file or in the public page's text. At most 100 matches are listed.
     ReleaseMatch:
-      x-record: org.candour.api.common.view.MatchResponse
+      x-record: org.candour.application.common.identifiers.IdentifierMatch
       description: A detail of the case that was found.
     ReleaseChecker:
       x-record: org.candour.api.reviews.publication.PublicationResponse$CheckerResponse

@@ -191,7 +191,7 @@ components:
     WaitingRequest:
       x-record: org.candour.api.work.worklist.WorkListResponse$Request
     WorkCounts:
-      x-record: org.candour.api.work.worklist.WorkListResponse$Counts
+      x-record: org.candour.application.common.lists.ListRows$Counts
     WorkRow:
       x-record: org.candour.api.work.worklist.WorkListResponse$Row
       description: "A task that is due. The reference is empty if it belongs to no case."

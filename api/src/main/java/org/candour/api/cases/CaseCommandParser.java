@@ -38,70 +38,63 @@ import org.candour.domain.tenancy.PersonId;
 /** Parses requests for case commands. The {@code do} field selects the command. */
 public final class CaseCommandParser {
   private static final Map<String, BiFunction<JsonRequest, Framework, CaseCommand>> PARSERS =
-      new TreeMap<>(
-          Map.<String, BiFunction<JsonRequest, Framework, CaseCommand>>ofEntries(
-              Map.entry("open-review", CaseCommandParser::openReview),
-              Map.entry("record-facts", CaseCommandParser::recordFacts),
-              Map.entry("name-agencies", CaseCommandParser::nameAgencies),
-              Map.entry("ask-agencies", CaseCommandParser::askAgencies),
-              Map.entry("remind-agencies", CaseCommandParser::remindAgencies),
-              Map.entry("send-notice", CaseCommandParser::sendNotice),
-              Map.entry("agree-actions", ActionCommandParser::agree),
-              Map.entry("change-action", ActionCommandParser::change),
-              Map.entry("answer-action", ActionCommandParser::answer),
-              Map.entry("remind-actions", ActionCommandParser::remind),
-              Map.entry(
-                  "answer-recommendation",
-                  (json, framework) -> ActionCommandParser.answerRecommendation(json)),
-              Map.entry("set-measure", (json, framework) -> ActionCommandParser.setMeasure(json)),
-              Map.entry(
-                  "book-impact-check", (json, framework) -> ActionCommandParser.bookCheck(json)),
-              Map.entry(
-                  "record-impact", (json, framework) -> ActionCommandParser.recordImpact(json)),
-              Map.entry(
-                  "name-family-contact", (json, framework) -> ContactCommandParser.nameLead(json)),
-              Map.entry(
-                  "add-practitioner",
-                  (json, framework) -> ContactCommandParser.addPractitioner(json)),
-              Map.entry(
-                  "change-contact-details",
-                  (json, framework) -> ContactCommandParser.changeDetails(json)),
-              Map.entry("record-contact", (json, framework) -> ContactCommandParser.contact(json)),
-              Map.entry("note-contact", (json, framework) -> ContactCommandParser.note(json)),
-              Map.entry("make-promise", (json, framework) -> ContactCommandParser.promise(json)),
-              Map.entry(
-                  "close-promise", (json, framework) -> ContactCommandParser.closePromise(json)),
-              Map.entry("do-step", CaseCommandParser::doStep),
-              Map.entry("plan-day", CaseCommandParser::planDay),
-              Map.entry("decide", CaseCommandParser::decide),
-              Map.entry("endorse", CaseCommandParser::endorse),
-              Map.entry("extend", CaseCommandParser::extend),
-              Map.entry("raise-disagreement", CaseCommandParser::raise),
-              Map.entry("escalate-disagreement", CaseCommandParser::escalate),
-              Map.entry("settle-disagreement", CaseCommandParser::settle),
-              Map.entry("add-relative", (json, framework) -> FamilyCommandParser.add(json)),
-              Map.entry(
-                  "change-family-member", (json, framework) -> FamilyCommandParser.change(json)),
-              Map.entry("remove-relative", (json, framework) -> FamilyCommandParser.remove(json)),
-              Map.entry("record-subject", FamilyCommandParser::recordSubject),
-              Map.entry(
-                  "withdraw-subject",
-                  (json, framework) -> FamilyCommandParser.withdrawSubject(json)),
-              Map.entry("record-death", (json, framework) -> FamilyCommandParser.recordDeath(json)),
-              Map.entry(
-                  "withdraw-death",
-                  (json, framework) -> new FamilyCommand.WithdrawDeath(json.text("member"))),
-              Map.entry("note-scrutiny", CaseCommandParser::note),
-              Map.entry("answer-challenge", CaseCommandParser::answerChallenge),
-              Map.entry("agree", CaseCommandParser::agree),
-              Map.entry("answer-record", CaseCommandParser::answerRecord),
-              Map.entry("start-delay", CaseCommandParser::startDelay),
-              Map.entry("review-delay", CaseCommandParser::reviewDelay),
-              Map.entry("end-delay", CaseCommandParser::endDelay),
-              Map.entry("pass-to-area", CaseCommandParser::passOn),
-              Map.entry("set-aside", CaseCommandParser::setAside),
-              Map.entry("correct", CaseCommandParser::correct),
-              Map.entry("erase", (json, framework) -> ErasureCommandParser.read(json))));
+      Map.<String, BiFunction<JsonRequest, Framework, CaseCommand>>ofEntries(
+          Map.entry("open-review", CaseCommandParser::openReview),
+          Map.entry("record-facts", CaseCommandParser::recordFacts),
+          Map.entry("name-agencies", CaseCommandParser::nameAgencies),
+          Map.entry("ask-agencies", CaseCommandParser::askAgencies),
+          Map.entry("remind-agencies", CaseCommandParser::remindAgencies),
+          Map.entry("send-notice", CaseCommandParser::sendNotice),
+          Map.entry("agree-actions", ActionCommandParser::agree),
+          Map.entry("change-action", ActionCommandParser::change),
+          Map.entry("answer-action", ActionCommandParser::answer),
+          Map.entry("remind-actions", ActionCommandParser::remind),
+          Map.entry(
+              "answer-recommendation",
+              (json, framework) -> ActionCommandParser.answerRecommendation(json)),
+          Map.entry("set-measure", (json, framework) -> ActionCommandParser.setMeasure(json)),
+          Map.entry("book-impact-check", (json, framework) -> ActionCommandParser.bookCheck(json)),
+          Map.entry("record-impact", (json, framework) -> ActionCommandParser.recordImpact(json)),
+          Map.entry(
+              "name-family-contact", (json, framework) -> ContactCommandParser.nameLead(json)),
+          Map.entry(
+              "add-practitioner", (json, framework) -> ContactCommandParser.addPractitioner(json)),
+          Map.entry(
+              "change-contact-details",
+              (json, framework) -> ContactCommandParser.changeDetails(json)),
+          Map.entry("record-contact", (json, framework) -> ContactCommandParser.contact(json)),
+          Map.entry("note-contact", (json, framework) -> ContactCommandParser.note(json)),
+          Map.entry("make-promise", (json, framework) -> ContactCommandParser.promise(json)),
+          Map.entry("close-promise", (json, framework) -> ContactCommandParser.closePromise(json)),
+          Map.entry("do-step", CaseCommandParser::doStep),
+          Map.entry("plan-day", CaseCommandParser::planDay),
+          Map.entry("decide", CaseCommandParser::decide),
+          Map.entry("endorse", CaseCommandParser::endorse),
+          Map.entry("extend", CaseCommandParser::extend),
+          Map.entry("raise-disagreement", CaseCommandParser::raise),
+          Map.entry("escalate-disagreement", CaseCommandParser::escalate),
+          Map.entry("settle-disagreement", CaseCommandParser::settle),
+          Map.entry("add-relative", (json, framework) -> FamilyCommandParser.add(json)),
+          Map.entry("change-family-member", (json, framework) -> FamilyCommandParser.change(json)),
+          Map.entry("remove-relative", (json, framework) -> FamilyCommandParser.remove(json)),
+          Map.entry("record-subject", FamilyCommandParser::recordSubject),
+          Map.entry(
+              "withdraw-subject", (json, framework) -> FamilyCommandParser.withdrawSubject(json)),
+          Map.entry("record-death", (json, framework) -> FamilyCommandParser.recordDeath(json)),
+          Map.entry(
+              "withdraw-death",
+              (json, framework) -> new FamilyCommand.WithdrawDeath(json.text("member"))),
+          Map.entry("note-scrutiny", CaseCommandParser::note),
+          Map.entry("answer-challenge", CaseCommandParser::answerChallenge),
+          Map.entry("agree", CaseCommandParser::agree),
+          Map.entry("answer-record", CaseCommandParser::answerRecord),
+          Map.entry("start-delay", CaseCommandParser::startDelay),
+          Map.entry("review-delay", CaseCommandParser::reviewDelay),
+          Map.entry("end-delay", CaseCommandParser::endDelay),
+          Map.entry("pass-to-area", CaseCommandParser::passOn),
+          Map.entry("set-aside", CaseCommandParser::setAside),
+          Map.entry("correct", CaseCommandParser::correct),
+          Map.entry("erase", (json, framework) -> ErasureCommandParser.read(json)));
 
   private static final Map<String, Note> NOTES = WireCodes.all(Note.class);
   private static final Map<String, Agreed.Act> ACTS = WireCodes.all(Agreed.Act.class);
@@ -117,7 +110,7 @@ public final class CaseCommandParser {
 
   /** Parses the command. Validation errors are collected in the form. */
   public static CaseCommand read(JsonRequest json, Framework framework) {
-    return json.oneOf("do", PARSERS, CaseCommandParser::placeholder).apply(json, framework);
+    return json.command(PARSERS).apply(json, framework);
   }
 
   /** Parses the referral that opens a case. */
@@ -129,11 +122,6 @@ public final class CaseCommandParser {
         FrameworkAnswerParsers.facts(framework).parseAll(json, "facts"),
         referralAnswers(json, framework, referrer),
         FamilyCommandParser.referred(json, framework));
-  }
-
-  private static CaseCommand placeholder(JsonRequest json, Framework framework) {
-    json.ignoreUnknownFields();
-    return new ReviewCommand.RecordFacts(Map.of());
   }
 
   private static CaseCommand openReview(JsonRequest json, Framework framework) {

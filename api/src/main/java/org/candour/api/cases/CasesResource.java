@@ -1,13 +1,11 @@
 package org.candour.api.cases;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
@@ -25,7 +23,6 @@ import org.candour.api.common.filter.ReturnPreference;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseSubmission;
 import org.candour.application.cases.CaseSubmission.Receipt;
 import org.candour.application.cases.CaseView;
@@ -45,9 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for a partnership's cases. */
 @Path("partnerships/{partnership}/cases")
-@Produces(MediaType.APPLICATION_JSON)
 @Compressed
-@RequestScoped
 public class CasesResource extends AbstractResource {
   private static final OutcomeResponses<CaseView> RESPONSES =
       new OutcomeResponses<>(CaseResponse::of, CaseView::tag);
@@ -59,7 +54,6 @@ public class CasesResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
   @Inject ListService listService;
-  @Inject CaseService caseService;
   @Inject InstantSource clock;
 
   /**

@@ -1,19 +1,14 @@
 package org.candour.api.cases;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.cases.access.DeclarationService;
 
 /** REST endpoint for the names against which a user declares their interests in a case. */
 @Path("partnerships/{partnership}/cases/{reference}/declaration")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class DeclarationResource extends AbstractResource {
   @Inject DeclarationService declarationService;
 

@@ -1,12 +1,9 @@
 package org.candour.api.cases;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +31,7 @@ import org.jspecify.annotations.Nullable;
  * chain is intact.
  */
 @Path("partnerships/{partnership}/cases/{reference}/journal")
-@Produces(MediaType.APPLICATION_JSON)
 @Compressed
-@RequestScoped
 public class JournalResource extends AbstractResource {
   @Inject AuditTrailService auditTrailService;
 

@@ -1,6 +1,5 @@
 package org.candour.api.cases;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
@@ -27,41 +26,25 @@ public record NoticesResponse(List<Notice> notices) implements JsonResponse {
       String step,
       String name,
       String says,
-      List<Named> to,
-      List<Named> withoutAddress,
+      List<NoticeView.Person> to,
+      List<NoticeView.Person> withoutAddress,
       List<String> byHand,
       boolean canBeSent,
-      Optional<Sent> sent,
-      Optional<List<Named>> told) {
+      Optional<NoticeView.Sending> sent,
+      Optional<List<NoticeView.Person>> told) {
     static Notice of(NoticeView noticeView) {
       return new Notice(
           Optional.of(noticeView.review()).filter(review -> !review.equals(ReviewType.OF_CASE)),
           noticeView.step(),
           noticeView.name(),
           noticeView.message(),
-          named(noticeView.to()),
-          named(noticeView.without()),
+          noticeView.to(),
+          noticeView.without(),
           noticeView.byHand(),
           noticeView.canBeSent(),
-          noticeView
-              .sending()
-              .map(
-                  sending ->
-                      new Sent(sending.since(), named(sending.waits()), named(sending.failed()))),
-          noticeView.alreadyNotified().map(notified -> named(notified.people())));
+          noticeView.sending(),
+          noticeView.alreadyNotified().map(notified -> notified.people()));
     }
-  }
-
-  /** The delivery progress of a notice that is not yet fully given. */
-  public record Sent(Instant since, List<Named> waits, List<Named> failed) {}
-
-  /** A person's ID and name. */
-  public record Named(String person, String name) {}
-
-  private static List<Named> named(List<NoticeView.Person> people) {
-    return people.stream()
-        .map(person -> new Named(person.person().value(), person.name()))
-        .toList();
   }
 
   static NoticesResponse of(List<NoticeView> all) {

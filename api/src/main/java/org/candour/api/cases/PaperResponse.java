@@ -24,7 +24,7 @@ public record PaperResponse(
     List<Answers> answers,
     boolean partly,
     List<String> columns,
-    List<EntryOf> entries,
+    List<MergedTable.Line> entries,
     List<CaseResponse.DeclarationResponse> toDeclare)
     implements JsonResponse {
 
@@ -52,9 +52,6 @@ public record PaperResponse(
   /** A question and its answer, as text. */
   public record Answer(String question, String answer) {}
 
-  /** A merged entry: its agency, its date if any, and the text of each column. */
-  public record EntryOf(Optional<String> agency, Optional<EventTime> when, List<String> cells) {}
-
   public static PaperResponse of(PaperView view) {
     return new PaperResponse(
         view.view().reference(),
@@ -62,9 +59,7 @@ public record PaperResponse(
         view.drawn().stream().map(Answers::of).toList(),
         view.partly(),
         view.merged().map(MergedTable::columns).orElse(List.of()),
-        view.merged().map(MergedTable::lines).orElse(List.of()).stream()
-            .map(line -> new EntryOf(line.agency(), line.when(), line.cells()))
-            .toList(),
+        view.merged().map(MergedTable::lines).orElse(List.of()),
         CaseResponse.toDeclare(view.view()));
   }
 }

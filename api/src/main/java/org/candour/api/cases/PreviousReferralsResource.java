@@ -1,11 +1,9 @@
 package org.candour.api.cases;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +26,6 @@ import org.candour.http.RateLimited;
  * URLs.
  */
 @Path("partnerships/{partnership}/referred-before")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PreviousReferralsResource extends AbstractResource {
   /** The same body size limit as a referral, in bytes. */
   private static final int MAX_BODY_BYTES = 256 * 1024;

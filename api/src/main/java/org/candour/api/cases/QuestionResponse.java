@@ -7,6 +7,7 @@ import org.candour.api.common.problem.RuleResponse;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 
 /**
@@ -24,16 +25,13 @@ public record QuestionResponse(
     String label,
     Optional<String> hint,
     FieldKind kind,
-    List<OptionResponse> options,
+    List<Option> options,
     Optional<String> none,
     boolean open,
     List<PartResponse> parts,
     boolean personal,
     Set<String> onlyFor,
     Optional<RuleResponse> rule) {
-
-  /** An option in a coded list. */
-  public record OptionResponse(String id, String label) {}
 
   /**
    * A question asked for each entry of a group.
@@ -45,7 +43,7 @@ public record QuestionResponse(
       String label,
       Optional<String> hint,
       FieldKind kind,
-      List<OptionResponse> options,
+      List<Option> options,
       Optional<String> none,
       boolean open,
       boolean needed) {
@@ -56,15 +54,11 @@ public record QuestionResponse(
           field.label(),
           field.hint(),
           field.kind(),
-          QuestionResponse.options(field),
+          field.options(),
           field.none(),
           field.open(),
           part.needed());
     }
-  }
-
-  private static List<OptionResponse> options(Field field) {
-    return field.options().stream().map(o -> new OptionResponse(o.id(), o.label())).toList();
   }
 
   public static QuestionResponse of(PathwayQuestion question) {
@@ -83,7 +77,7 @@ public record QuestionResponse(
         field.label(),
         field.hint(),
         field.kind(),
-        options(field),
+        field.options(),
         field.none(),
         field.open(),
         field.parts().stream().map(PartResponse::of).toList(),

@@ -1,16 +1,11 @@
 package org.candour.api.cases;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
 
 /** REST endpoint describing the referral forms, for a client to read before referring. */
 @Path("partnerships/{partnership}/referral-forms")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReferralFormsResource extends AbstractResource {
 
   /** Returns one form per review type under the policy in force today. */

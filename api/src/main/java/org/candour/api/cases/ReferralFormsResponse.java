@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.RuleResponse;
-import org.candour.api.common.view.FindingResponse;
 import org.candour.application.cases.referral.OpenReferralForm;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Finding;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 
@@ -20,8 +21,7 @@ import org.candour.domain.pathway.ReviewType;
  * @param framework the policy version
  * @param agencies the agencies on whose behalf the caller may refer
  */
-public record ReferralFormsResponse(
-    int framework, List<QuestionResponse.OptionResponse> agencies, List<FormResponse> forms)
+public record ReferralFormsResponse(int framework, List<Option> agencies, List<FormResponse> forms)
     implements JsonResponse {
 
   /**
@@ -56,10 +56,10 @@ public record ReferralFormsResponse(
    * @param facts the IDs of the facts it reads
    * @param test the condition, evaluated with no facts known
    */
-  public record ConditionResponse(List<String> facts, FindingResponse test) {
+  public record ConditionResponse(List<String> facts, Finding test) {
     static ConditionResponse of(Criterion on) {
       return new ConditionResponse(
-          on.factIds().distinct().sorted().toList(), FindingResponse.of(on.evaluate(Facts.none())));
+          on.factIds().distinct().sorted().toList(), on.evaluate(Facts.none()));
     }
   }
 
@@ -69,7 +69,7 @@ public record ReferralFormsResponse(
         framework.version(),
         framework.agencies().values().stream()
             .filter(agency -> caller.canActFor(agency.id()))
-            .map(agency -> new QuestionResponse.OptionResponse(agency.id(), agency.name()))
+            .map(agency -> new Option(agency.id(), agency.name()))
             .toList(),
         framework.caseTypes().stream().map(type -> form(type, framework)).toList());
   }
@@ -80,7 +80,7 @@ public record ReferralFormsResponse(
     return new ReferralFormsResponse(
         framework.version(),
         framework.policyAgencies().stream()
-            .map(agency -> new QuestionResponse.OptionResponse(agency.id(), agency.name()))
+            .map(agency -> new Option(agency.id(), agency.name()))
             .toList(),
         open.types().stream().map(type -> form(type, framework)).toList());
   }

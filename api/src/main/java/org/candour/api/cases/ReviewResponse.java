@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.problem.ReasonResponse;
 import org.candour.api.common.problem.RuleResponse;
-import org.candour.api.common.view.FindingResponse;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Finding;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.time.EventTime;
@@ -75,16 +75,13 @@ public record ReviewResponse(
 
   /** A criteria test and its result. Tests inform a decision but do not make it. */
   public record TestResponse(
-      RuleResponse rule,
-      String name,
-      WeightedCriterion.Strength strength,
-      FindingResponse finding) {
+      RuleResponse rule, String name, WeightedCriterion.Strength strength, Finding finding) {
     static TestResponse of(ReviewStatus.TestReport report) {
       return new TestResponse(
           RuleResponse.of(report.test().rule()),
           report.test().name(),
           report.test().strength(),
-          FindingResponse.of(report.finding()));
+          report.finding());
     }
   }
 

@@ -1,13 +1,11 @@
 package org.candour.api.meetings;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -25,8 +23,6 @@ import org.candour.application.meetings.DutyService;
 
 /** REST endpoint for viewing duties outside any review and recording their completion. */
 @Path("partnerships/{partnership}/duties")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class DutiesResource extends AbstractResource {
   private static final OutcomeResponses<BodyView> RESPONSES =
       new OutcomeResponses<>(BodyResponse::of, BodyView::tag);

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
@@ -33,35 +32,33 @@ public final class MeetingCommandParser {
   private static final Map<String, Ballot> BALLOTS = WireCodes.all(Ballot.class);
 
   private static final Map<String, BiFunction<JsonRequest, Framework, MeetingCommand>> PARSERS =
-      new TreeMap<>(
-          Map.ofEntries(
-              Map.entry("list-item", MeetingCommandParser::listItem),
-              Map.entry("move-meeting", MeetingCommandParser::move),
-              Map.entry("call-off-meeting", MeetingCommandParser::callOff),
-              Map.entry("set-joining-link", MeetingCommandParser::link),
-              Map.entry("set-meeting-details", MeetingCommandParser::details),
-              Map.entry("answer-invitation", MeetingCommandParser::answerInvitation),
-              Map.entry("arrive", MeetingCommandParser::arrive),
-              Map.entry("depart", MeetingCommandParser::depart),
-              Map.entry("take-chair", MeetingCommandParser::takeChair),
-              Map.entry("declare-interest", MeetingCommandParser::declareInterest),
-              Map.entry("invite", MeetingCommandParser::invite),
-              Map.entry("end-invitation", MeetingCommandParser::endInvitation),
-              Map.entry("decide-item", MeetingCommandParser::decideItem),
-              Map.entry("disagree-on-item", MeetingCommandParser::disagreeOnItem),
-              Map.entry("correct-attendance", MeetingCommandParser::correctAttendance),
-              Map.entry("erase", (json, framework) -> ErasureCommandParser.read(json))));
+      Map.ofEntries(
+          Map.entry("list-item", MeetingCommandParser::listItem),
+          Map.entry("move-meeting", MeetingCommandParser::move),
+          Map.entry("call-off-meeting", MeetingCommandParser::callOff),
+          Map.entry("set-joining-link", MeetingCommandParser::link),
+          Map.entry("set-meeting-details", MeetingCommandParser::details),
+          Map.entry("answer-invitation", MeetingCommandParser::answerInvitation),
+          Map.entry("arrive", MeetingCommandParser::arrive),
+          Map.entry("depart", MeetingCommandParser::depart),
+          Map.entry("take-chair", MeetingCommandParser::takeChair),
+          Map.entry("declare-interest", MeetingCommandParser::declareInterest),
+          Map.entry("invite", MeetingCommandParser::invite),
+          Map.entry("end-invitation", MeetingCommandParser::endInvitation),
+          Map.entry("decide-item", MeetingCommandParser::decideItem),
+          Map.entry("disagree-on-item", MeetingCommandParser::disagreeOnItem),
+          Map.entry("correct-attendance", MeetingCommandParser::correctAttendance),
+          Map.entry("erase", (json, framework) -> ErasureCommandParser.read(json)));
 
   private static final Map<String, BiFunction<JsonRequest, String, Command>> DUTIES =
-      new TreeMap<>(
-          Map.of(
-              "do-duty",
-                  (json, duty) ->
-                      DutyCommand.Completion.of(
-                          duty, json.optionalNarrative("note"), json.optionalDay("covers")),
-              "take-back-duty",
-                  (json, duty) -> new DutyCommand.TakeBackDuty(duty, json.sequenceNumber("place")),
-              "erase", (json, duty) -> ErasureCommandParser.read(json)));
+      Map.of(
+          "do-duty",
+              (json, duty) ->
+                  DutyCommand.Completion.of(
+                      duty, json.optionalNarrative("note"), json.optionalDay("covers")),
+          "take-back-duty",
+              (json, duty) -> new DutyCommand.TakeBackDuty(duty, json.sequenceNumber("place")),
+          "erase", (json, duty) -> ErasureCommandParser.read(json));
 
   private MeetingCommandParser() {}
 
@@ -82,22 +79,12 @@ public final class MeetingCommandParser {
    * Parses a command about a duty outside any review. Validation errors are collected in the form.
    */
   public static Command duty(JsonRequest json, String duty) {
-    return json.oneOf("do", DUTIES, MeetingCommandParser::placeholder).apply(json, duty);
+    return json.command(DUTIES).apply(json, duty);
   }
 
   /** Parses a meeting command. Validation errors are collected in the form. */
   public static MeetingCommand read(JsonRequest json, Framework framework) {
-    return json.oneOf("do", PARSERS, MeetingCommandParser::placeholder).apply(json, framework);
-  }
-
-  private static MeetingCommand placeholder(JsonRequest json, Framework framework) {
-    json.ignoreUnknownFields();
-    return new AttendanceCommand.CorrectAttendance(0);
-  }
-
-  private static Command placeholder(JsonRequest json, String duty) {
-    json.ignoreUnknownFields();
-    return new DutyCommand.TakeBackDuty(duty, 0);
+    return json.command(PARSERS).apply(json, framework);
   }
 
   private static MeetingCommand listItem(JsonRequest json, Framework framework) {

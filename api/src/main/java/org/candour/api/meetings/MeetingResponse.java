@@ -40,7 +40,7 @@ public record MeetingResponse(
     List<ItemResponse> items,
     List<AgendaItemResponse> agenda,
     List<SeatResponse> seats,
-    List<CandidateResponse> maySit,
+    List<MeetingView.Candidate> maySit,
     List<JournalEntryResponse> history,
     Map<String, String> names,
     Optional<String> joiningLink,
@@ -73,10 +73,6 @@ public record MeetingResponse(
       boolean deputyAllowed,
       boolean counts,
       boolean votes) {}
-
-  /** A person whose appointment lets them attend. */
-  public record CandidateResponse(
-      String person, String name, String agency, List<String> seats, String capacity) {}
 
   /**
    * An agenda item.
@@ -129,12 +125,7 @@ public record MeetingResponse(
                         s.counts(),
                         s.votes()))
             .toList(),
-        view.maySit().stream()
-            .map(
-                c ->
-                    new CandidateResponse(
-                        c.person(), c.name(), c.agency(), c.seats(), c.capacity()))
-            .toList(),
+        view.maySit(),
         view.history().stream()
             .map(e -> JournalEntryResponse.of(e, view.names(), Optional.empty(), Optional.empty()))
             .toList(),

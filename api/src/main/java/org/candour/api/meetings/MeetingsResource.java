@@ -1,13 +1,11 @@
 package org.candour.api.meetings;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -21,7 +19,6 @@ import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.MeetingRowResponse;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
@@ -42,8 +39,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for a partnership's bodies and their meetings. */
 @Path("partnerships/{partnership}")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class MeetingsResource extends AbstractResource {
   private static final OutcomeResponses<MeetingView> MEETING_RESPONSES =
       new OutcomeResponses<>(MeetingResponse::of, MeetingView::tag);
@@ -57,7 +52,6 @@ public class MeetingsResource extends AbstractResource {
   @Inject ListService listService;
   @Inject DutyService dutyService;
   @Inject MeetingService meetingService;
-  @Inject CaseService caseService;
 
   /** Lists the meetings of all bodies. */
   @GET
@@ -80,21 +74,16 @@ public class MeetingsResource extends AbstractResource {
   /** Returns a body's programme of meetings, duties and standing agenda. */
   @GET
   @Path("bodies/{body}")
-  public Response body(@PathParam("body") String body) {
-    return dutyService
-        .of(user(), body)
-        .map(view -> BODY_RESPONSES.ok(view).build())
-        .orElseThrow(ProblemException::notFound);
+  public Response body() {
+    return found(dutyService.of(user(), body).map(view -> BODY_RESPONSES.ok(view).build()));
   }
 
   /** Returns the attendance record of a body's members. */
   @GET
   @Path("bodies/{body}/attendance")
-  public Attendance attendance(@PathParam("body") String body) {
+  public Attendance attendance() {
     Caller caller = caller();
-    if (caller.framework().body(body).isEmpty()) {
-      throw ProblemException.notFound();
-    }
+    require(caller.framework().body(body).isPresent());
     return new Attendance(meetingService.attendance(caller.user(), body));
   }
 
@@ -102,7 +91,7 @@ public class MeetingsResource extends AbstractResource {
   @POST
   @Path("bodies/{body}/meetings")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response call(@PathParam("body") String body, JsonRequest json, @Context UriInfo here) {
+  public Response call(JsonRequest json, @Context UriInfo here) {
     TenantUser user = user();
     NewMeetingCommand.CallMeeting calls = MeetingCommandParser.call(json, body);
     CommandOptions options = commandOptions().parse(json);
@@ -116,30 +105,23 @@ public class MeetingsResource extends AbstractResource {
   /** Returns a meeting with its items, its attendance and each item's quorum. */
   @GET
   @Path("bodies/{body}/meetings/{meeting}")
-  public Response get(@PathParam("body") String body, @PathParam("meeting") String meeting) {
-    return meetingService
-        .view(user(), body, meeting)
-        .map(view -> MEETING_RESPONSES.ok(view).build())
-        .orElseThrow(ProblemException::notFound);
+  public Response get() {
+    return found(
+        meetingService.view(user(), body, meeting).map(view -> MEETING_RESPONSES.ok(view).build()));
   }
 
   /** Returns the answers that the record already holds for an item's decision. */
   @GET
   @Path("bodies/{body}/meetings/{meeting}/items/{item}/suggested-answers")
-  public SuggestedAnswersResponse suggestedAnswers(
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
-      @PathParam("item") String itemId) {
+  public SuggestedAnswersResponse suggestedAnswers(@PathParam("item") String itemId) {
     TenantUser user = user();
-    MeetingView view =
-        meetingService.view(user, body, meeting).orElseThrow(ProblemException::notFound);
-    ItemStanding item = view.status().item(itemId).orElseThrow(ProblemException::notFound);
+    MeetingView view = found(meetingService.view(user, body, meeting));
+    ItemStanding item = found(view.status().item(itemId));
     CaseView inCase =
         Optional.ofNullable(view.cases().get(item.caseId()))
             .flatMap(label -> caseService.view(user, label.reference()))
             .orElseThrow(ProblemException::notFound);
-    ReviewStatus review =
-        inCase.assessment().review(item.review()).orElseThrow(ProblemException::notFound);
+    ReviewStatus review = found(inCase.assessment().review(item.review()));
     return new SuggestedAnswersResponse(
         new RecordedAnswers(inCase, review, item.sitting(), view.names())
             .suggestions(review.type().step(item.step()).map(Step::questions).orElse(List.of())));
@@ -150,11 +132,9 @@ public class MeetingsResource extends AbstractResource {
   @Path("bodies/{body}/meetings/{meeting}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response record(
-      @PathParam("body") String body, @PathParam("meeting") String meeting, JsonRequest json) {
+  public Response record(JsonRequest json) {
     TenantUser user = user();
-    MeetingView view =
-        meetingService.view(user, body, meeting).orElseThrow(ProblemException::notFound);
+    MeetingView view = found(meetingService.view(user, body, meeting));
     MeetingCommand command = MeetingCommandParser.read(json, view.framework());
     CommandOptions options = commandOptions().parse(json);
     json.validate();

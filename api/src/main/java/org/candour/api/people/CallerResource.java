@@ -1,10 +1,7 @@
 package org.candour.api.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Set;
 import org.candour.api.common.filter.AbstractResource;
@@ -18,8 +15,6 @@ import org.candour.application.common.request.Caller;
  * class path, so a shorter one would never be reached.
  */
 @Path("partnerships/{partnership}")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CallerResource extends AbstractResource {
 
   /** Returns the caller's capacities and the framework version in force today. */

@@ -1,12 +1,10 @@
 package org.candour.api.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
@@ -28,8 +26,6 @@ import org.eclipse.microprofile.jwt.JsonWebToken;
 
 /** REST endpoint with which the caller accepts an invitation to a partnership. */
 @Path("join")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class JoinResource extends AbstractResource {
   @Inject JsonWebToken token;
   @Inject Instance<DemoSignIns> demoUsers;

@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.view.ErasureCommandParser;
@@ -30,41 +29,38 @@ public final class PeopleCommandParser {
   private static final Map<String, Because> REASONS = WireCodes.all(Because.class);
 
   private static final Map<String, CommandReader> PARSERS =
-      new TreeMap<>(
-          Map.<String, CommandReader>ofEntries(
-              Map.entry("name-person", (json, framework, handsOver) -> name(json)),
-              Map.entry("invite-person", PeopleCommandParser::invite),
-              Map.entry(
-                  "invite-again",
-                  (json, framework, handsOver) ->
-                      new InvitationCommand.InviteAgain(json.person("person"), handsOver)),
-              Map.entry(
-                  "withdraw-invitation",
-                  (json, framework, handsOver) ->
-                      new InvitationCommand.WithdrawInvitation(json.person("person"))),
-              Map.entry(
-                  "confirm-account",
-                  (json, framework, handsOver) ->
-                      new InvitationCommand.ConfirmAccount(json.sequenceNumber("request"))),
-              Map.entry(
-                  "decline-account",
-                  (json, framework, handsOver) ->
-                      new InvitationCommand.DeclineAccount(
-                          json.sequenceNumber("request"), handsOver)),
-              Map.entry(
-                  "change-account",
-                  (json, framework, handsOver) ->
-                      new InvitationCommand.ChangeAccount(
-                          json.person("person"), json.text("address"), handsOver)),
-              Map.entry("say-how-to-reach", (json, framework, handsOver) -> contactDetails(json)),
-              Map.entry(
-                  "end-sessions",
-                  (json, framework, handsOver) ->
-                      new PersonCommand.EndSessions(json.person("person"))),
-              Map.entry("appoint", (json, framework, handsOver) -> appoint(json, framework)),
-              Map.entry("end-appointment", (json, framework, handsOver) -> end(json)),
-              Map.entry("withdraw-appointment", (json, framework, handsOver) -> withdraw(json)),
-              Map.entry("erase", (json, framework, handsOver) -> ErasureCommandParser.read(json))));
+      Map.<String, CommandReader>ofEntries(
+          Map.entry("name-person", (json, framework, handsOver) -> name(json)),
+          Map.entry("invite-person", PeopleCommandParser::invite),
+          Map.entry(
+              "invite-again",
+              (json, framework, handsOver) ->
+                  new InvitationCommand.InviteAgain(json.person("person"), handsOver)),
+          Map.entry(
+              "withdraw-invitation",
+              (json, framework, handsOver) ->
+                  new InvitationCommand.WithdrawInvitation(json.person("person"))),
+          Map.entry(
+              "confirm-account",
+              (json, framework, handsOver) ->
+                  new InvitationCommand.ConfirmAccount(json.sequenceNumber("request"))),
+          Map.entry(
+              "decline-account",
+              (json, framework, handsOver) ->
+                  new InvitationCommand.DeclineAccount(json.sequenceNumber("request"), handsOver)),
+          Map.entry(
+              "change-account",
+              (json, framework, handsOver) ->
+                  new InvitationCommand.ChangeAccount(
+                      json.person("person"), json.text("address"), handsOver)),
+          Map.entry("say-how-to-reach", (json, framework, handsOver) -> contactDetails(json)),
+          Map.entry(
+              "end-sessions",
+              (json, framework, handsOver) -> new PersonCommand.EndSessions(json.person("person"))),
+          Map.entry("appoint", (json, framework, handsOver) -> appoint(json, framework)),
+          Map.entry("end-appointment", (json, framework, handsOver) -> end(json)),
+          Map.entry("withdraw-appointment", (json, framework, handsOver) -> withdraw(json)),
+          Map.entry("erase", (json, framework, handsOver) -> ErasureCommandParser.read(json)));
 
   /** Parses one kind of command. */
   @FunctionalInterface
@@ -86,14 +82,7 @@ public final class PeopleCommandParser {
    *     sends no email
    */
   public static PeopleCommand read(JsonRequest json, Framework framework, boolean handsOver) {
-    return json.oneOf("do", PARSERS, PeopleCommandParser::placeholder)
-        .of(json, framework, handsOver);
-  }
-
-  private static PeopleCommand placeholder(
-      JsonRequest json, Framework framework, boolean handsOver) {
-    json.ignoreUnknownFields();
-    return new AppointmentCommand.WithdrawAppointment(0, "");
+    return json.command(PARSERS).of(json, framework, handsOver);
   }
 
   private static PeopleCommand name(JsonRequest json) {

@@ -1,12 +1,10 @@
 package org.candour.api.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -22,7 +20,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.HashChainCheckResponse;
 import org.candour.api.common.view.JournalEntryResponse;
 import org.candour.application.common.command.CommandOptions;
@@ -42,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  * REST endpoint for a partnership's people, their appointments and the partnership's own journal.
  */
 @Path("partnerships/{partnership}/people")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PeopleResource extends AbstractResource {
   /** Body size limit in bytes. A declaration about a person may contain a narrative. */
   private static final int MAX_BODY_BYTES = 64 * 1024;
@@ -60,10 +55,10 @@ public class PeopleResource extends AbstractResource {
   @GET
   public Response list(@QueryParam("day") @Nullable String day) {
     TenantUser user = user();
-    return peopleService
-        .view(user, QueryParams.day("day", day))
-        .map(view -> responses(user).ok(view).build())
-        .orElseThrow(ProblemException::notFound);
+    return found(
+        peopleService
+            .view(user, QueryParams.day("day", day))
+            .map(view -> responses(user).ok(view).build()));
   }
 
   /**
@@ -98,8 +93,7 @@ public class PeopleResource extends AbstractResource {
   @Path("journal")
   public Journal journal(@QueryParam("since") @Nullable String since) {
     long after = QueryParams.nonNegative("since", since);
-    PeopleHistory history =
-        auditTrailService.ofPartnership(user()).orElseThrow(ProblemException::notFound);
+    PeopleHistory history = found(auditTrailService.ofPartnership(user()));
     Map<Long, StoredEntry> stored =
         history.stored().stream()
             .collect(Collectors.toMap(StoredEntry::sequence, Function.identity()));

@@ -1,7 +1,6 @@
 package org.candour.api.policy;
 
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
@@ -44,8 +43,8 @@ public record CaseDryRunResponse(
       Optional<String> owes,
       Optional<String> by,
       boolean overdue,
-      List<Case> cases,
-      List<Unnamed> unnamed) {
+      List<DryRunView.TriedCase> cases,
+      List<DryRunView.Unnamed> unnamed) {
     static Change of(DryRunView.ChangeView changeView) {
       return new Change(
           changeView.kind(),
@@ -56,20 +55,10 @@ public record CaseDryRunResponse(
           nonEmpty(changeView.responsibleParty()),
           nonEmpty(changeView.by()),
           changeView.overdue(),
-          changeView.cases().stream()
-              .map(triedCase -> new Case(triedCase.reference(), triedCase.from(), triedCase.to()))
-              .toList(),
-          changeView.unnamed().stream()
-              .map(unnamed -> new Unnamed(unnamed.cases(), unnamed.from(), unnamed.to()))
-              .toList());
+          changeView.cases(),
+          changeView.unnamed());
     }
   }
-
-  /** A case with its old and new due dates. */
-  public record Case(String reference, Optional<LocalDate> from, Optional<LocalDate> to) {}
-
-  /** A count of cases that the caller cannot access, with their old and new due dates. */
-  public record Unnamed(int cases, Optional<LocalDate> from, Optional<LocalDate> to) {}
 
   /** A reason why cases cannot currently be migrated. */
   public record Staying(String says, Optional<String> remedy, List<String> cases, int unnamed) {}

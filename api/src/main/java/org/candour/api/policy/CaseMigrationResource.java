@@ -1,13 +1,11 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -20,7 +18,6 @@ import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CaseMigrationCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.Caller;
-import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.casemigration.CaseMigrationService;
@@ -34,24 +31,19 @@ import org.candour.proof.ByteString;
  * it.
  */
 @Path("partnerships/{partnership}/frameworks")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CaseMigrationResource extends AbstractResource {
   private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,8}");
 
   @Inject VersionService versionService;
   @Inject DryRunService dryRunService;
   @Inject CaseMigrationService caseMigrationService;
-  @Inject PartnershipService partnershipService;
 
   @PathParam("version")
   String version = "";
 
   private int versionNumber() {
-    return Optional.of(version)
-        .filter(text -> NUMBER.matcher(text).matches())
-        .map(Integer::parseInt)
-        .orElseThrow(ProblemException::notFound);
+    return found(
+        Optional.of(version).filter(text -> NUMBER.matcher(text).matches()).map(Integer::parseInt));
   }
 
   /** Starts a dry run on all open cases. */
@@ -78,10 +70,8 @@ public class CaseMigrationResource extends AbstractResource {
   @GET
   @Path("{version}/cases")
   public CaseDryRunResponse dryRunStatus() {
-    return dryRunService
-        .view(user(), DryRunService.version(versionNumber()))
-        .map(CaseDryRunResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return CaseDryRunResponse.of(
+        found(dryRunService.view(user(), DryRunService.version(versionNumber()))));
   }
 
   /** Stops the dry run, keeping its findings so far. */

@@ -21,11 +21,8 @@ public record CaseMigrationResponse(
     long moved,
     long stopped,
     long refused,
-    List<Stays> staying)
+    List<CaseMigrationView.Stays> staying)
     implements JsonResponse {
-
-  /** A case that could not be migrated. */
-  public record Stays(String reference, String why) {}
 
   /** Creates the response for a version to which no migration has been started. */
   static CaseMigrationResponse none(int version) {
@@ -42,6 +39,6 @@ public record CaseMigrationResponse(
         view.moved(),
         view.stopped(),
         view.refused(),
-        view.staying().stream().map(stays -> new Stays(stays.reference(), stays.why())).toList());
+        view.staying());
   }
 }

@@ -1,11 +1,9 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
@@ -15,8 +13,6 @@ import org.candour.application.policy.VersionService;
 
 /** REST endpoint with which a partnership confirms interpretations of unclear source documents. */
 @Path("partnerships/{partnership}/policy/readings")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ConfirmedInterpretationsResource extends AbstractResource {
   @Inject VersionService versionService;
 

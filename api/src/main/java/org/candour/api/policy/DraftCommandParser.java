@@ -38,13 +38,7 @@ record DraftCommandParser(
             this::answer,
             "merge-organisations",
             this::merge);
-    return json.oneOf("do", parsers, this::unknown).apply(json);
-  }
-
-  /** Stands in for a command that validation will refuse. */
-  private PolicyDraftCommand unknown(JsonRequest json) {
-    json.ignoreUnknownFields();
-    return new PolicyDraftCommand.SetDraftAside(id());
+    return json.command(parsers).apply(json);
   }
 
   private PolicyDraftCommand undo(JsonRequest json) {

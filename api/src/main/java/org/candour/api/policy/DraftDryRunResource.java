@@ -1,16 +1,12 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.casemigration.DryRunService;
@@ -20,8 +16,6 @@ import org.candour.proof.ByteString;
 
 /** REST endpoint for a dry run of a policy draft against open cases. */
 @Path("partnerships/{partnership}/drafts")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class DraftDryRunResource extends AbstractResource {
   @Inject DraftService draftService;
   @Inject DryRunService dryRunService;
@@ -33,15 +27,13 @@ public class DraftDryRunResource extends AbstractResource {
   public Response begin(@PathParam("draft") String draft) {
     TenantUser user = user();
     ByteString text =
-        draftService
-            .draft(user, draft)
-            .map(draftView -> ByteString.utf8(draftView.policy().text()))
-            .orElseThrow(ProblemException::notFound);
+        found(
+            draftService
+                .draft(user, draft)
+                .map(draftView -> ByteString.utf8(draftView.policy().text())));
     return Response.accepted(
             CaseDryRunResponse.of(
-                dryRunService
-                    .begin(user, DryRunService.draft(draft), text)
-                    .orElseThrow(ProblemException::notFound)))
+                found(dryRunService.begin(user, DryRunService.draft(draft), text))))
         .build();
   }
 
@@ -49,9 +41,6 @@ public class DraftDryRunResource extends AbstractResource {
   @GET
   @Path("{draft}/trial")
   public CaseDryRunResponse status(@PathParam("draft") String draft) {
-    return dryRunService
-        .view(user(), DryRunService.draft(draft))
-        .map(CaseDryRunResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return CaseDryRunResponse.of(found(dryRunService.view(user(), DryRunService.draft(draft))));
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -8,7 +7,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -24,7 +22,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.TenantUser;
@@ -47,8 +44,6 @@ import org.candour.http.RateLimited;
 
 /** REST endpoint for a partnership's policy drafts. Applies the same rules as the pages. */
 @Path("partnerships/{partnership}/drafts")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class DraftsResource extends AbstractResource {
   private static final String YAML = "application/yaml";
   private static final int MAX_BODY_BYTES = 1024 * 1024;
@@ -237,7 +232,7 @@ public class DraftsResource extends AbstractResource {
   }
 
   private DraftView requireDraft(String draft) {
-    return draftService.draft(user(), draft).orElseThrow(ProblemException::notFound);
+    return found(draftService.draft(user(), draft));
   }
 
   /** Drafts, newest first. */

@@ -1,13 +1,10 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,8 +27,6 @@ import org.candour.http.RateLimited;
  * version. Returns all validation errors and runs every example in the engine. Nothing is stored.
  */
 @Path("partnerships/{partnership}/frameworks")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class FrameworkCheckResource extends AbstractResource {
   private static final String YAML = "application/yaml";
   private static final int MAX_BODY_BYTES = 1024 * 1024;

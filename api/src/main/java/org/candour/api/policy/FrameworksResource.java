@@ -1,12 +1,8 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -16,14 +12,10 @@ import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.StoredFramework;
-import org.candour.application.people.partnerships.PartnershipService;
 
 /** REST endpoint for the published versions of a partnership's framework. */
 @Path("partnerships/{partnership}/frameworks")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class FrameworksResource extends AbstractResource {
-  @Inject PartnershipService partnershipService;
 
   /** Lists all versions, oldest first. */
   @GET

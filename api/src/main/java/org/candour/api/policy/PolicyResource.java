@@ -1,6 +1,5 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -8,9 +7,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureService;
 import org.candour.application.policy.calendar.ClosureView;
@@ -22,7 +19,6 @@ import org.candour.http.RateLimited;
 
 /** REST endpoint for a published version in plain English, as JSON or Markdown. */
 @Path("partnerships/{partnership}/frameworks")
-@RequestScoped
 public class PolicyResource extends AbstractResource {
   private static final String MARKDOWN = "text/markdown;charset=UTF-8";
 
@@ -33,7 +29,6 @@ public class PolicyResource extends AbstractResource {
   @GET
   @Path("{version}/policy")
   @RateLimited(RateLimit.POLICY)
-  @Produces(MediaType.APPLICATION_JSON)
   public PolicyResponse asJson(@PathParam("version") String version) {
     return PolicyResponse.of(plain(version));
   }
@@ -51,21 +46,18 @@ public class PolicyResource extends AbstractResource {
   @GET
   @Path("{version}/policy/search")
   @RateLimited(RateLimit.POLICY)
-  @Produces(MediaType.APPLICATION_JSON)
   public PolicySearchResponse search(
       @PathParam("version") String version, @QueryParam("q") @DefaultValue("") String query) {
-    return PolicySearchResponse.of(new PolicySearch(plain(version), query).results());
+    return new PolicySearchResponse(new PolicySearch(plain(version), query).results());
   }
 
   /** Returns each review type's steps as its diagram shows them, with sample due dates. */
   @GET
   @Path("{version}/pathways")
   @RateLimited(RateLimit.POLICY)
-  @Produces(MediaType.APPLICATION_JSON)
   public PathwaysResponse pathways(@PathParam("version") String version) {
     Caller caller = caller();
-    ClosureView calendar =
-        closureService.view(caller.user()).orElseThrow(ProblemException::notFound);
+    ClosureView calendar = found(closureService.view(caller.user()));
     return PathwaysResponse.of(
         published.load(caller, version), calendar.today(), calendar.calendar());
   }

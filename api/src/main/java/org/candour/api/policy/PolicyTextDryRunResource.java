@@ -1,13 +1,10 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -27,8 +24,6 @@ import org.candour.proof.ByteString;
  * created.
  */
 @Path("partnerships/{partnership}/frameworks/trial/cases")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PolicyTextDryRunResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 1024 * 1024;
 
@@ -60,9 +55,7 @@ public class PolicyTextDryRunResource extends AbstractResource {
   @GET
   public CaseDryRunResponse status() {
     TenantUser user = user();
-    return dryRunService
-        .view(user, DryRunService.textOf(user.person()))
-        .map(CaseDryRunResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return CaseDryRunResponse.of(
+        found(dryRunService.view(user, DryRunService.textOf(user.person()))));
   }
 }

@@ -1,16 +1,12 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.policy.DraftService;
@@ -20,8 +16,6 @@ import org.candour.http.RateLimited;
 
 /** The offer of a newer bundled version of the partnership's framework. */
 @Path("partnerships/{partnership}/policy/update")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PolicyUpdateResource extends AbstractResource {
   @Inject DraftService draftService;
   @Inject PolicyUpdateService policyUpdateService;
@@ -31,9 +25,7 @@ public class PolicyUpdateResource extends AbstractResource {
   @RateLimited(RateLimit.POLICY)
   public UpdateResponse get() {
     TenantUser user = caller().user();
-    if (!draftService.canSeeDrafts(user)) {
-      throw ProblemException.notFound();
-    }
+    require(draftService.canSeeDrafts(user));
     return new UpdateResponse(policyUpdateService.offer(user).map(OfferResponse::of));
   }
 

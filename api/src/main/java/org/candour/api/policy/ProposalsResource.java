@@ -1,13 +1,11 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
@@ -26,8 +24,6 @@ import org.candour.http.RateLimited;
 
 /** REST endpoint for proposed versions and their approval by a second person. */
 @Path("partnerships/{partnership}/proposals")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ProposalsResource extends AbstractResource {
   private static final int MAX_DOCUMENT_LENGTH = 1024 * 1024;
 

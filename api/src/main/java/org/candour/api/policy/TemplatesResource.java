@@ -1,18 +1,14 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.policy.TemplateService;
@@ -28,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * them.
  */
 @Path("partnerships/{partnership}/templates")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class TemplatesResource extends AbstractResource {
   @Inject TemplateService templateService;
   @Inject VersionService versionService;
@@ -48,14 +42,13 @@ public class TemplatesResource extends AbstractResource {
   public TemplateCompared compare(
       @PathParam("template") String template, @QueryParam("version") @Nullable String version) {
     Caller caller = caller();
-    TemplateView older =
-        templateService.find(caller.user(), template).orElseThrow(ProblemException::notFound);
+    TemplateView older = found(templateService.find(caller.user(), template));
     int number = version == null ? caller.framework().version() : QueryParams.version(version);
     VersionView newer =
-        versionService
-            .find(caller.user(), number)
-            .filter(versionView -> versionView.policy().isPresent())
-            .orElseThrow(ProblemException::notFound);
+        found(
+            versionService
+                .find(caller.user(), number)
+                .filter(versionView -> versionView.policy().isPresent()));
     return new TemplateCompared(
         older.id(),
         newer.version(),

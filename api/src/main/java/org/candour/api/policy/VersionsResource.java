@@ -1,13 +1,11 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -16,7 +14,6 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.PolicyText;
@@ -28,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for comparing published versions and withdrawing one that is not yet in force. */
 @Path("partnerships/{partnership}/frameworks")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class VersionsResource extends AbstractResource {
   @Inject VersionService versionService;
 
@@ -55,7 +50,7 @@ public class VersionsResource extends AbstractResource {
       @PathParam("version") String version, @QueryParam("with") @Nullable String with) {
     VersionView newer = requireVersion(version);
     int older = with == null ? newer.basedOn() : QueryParams.page(with);
-    PolicyText text = newer.policy().orElseThrow(ProblemException::notFound);
+    PolicyText text = found(newer.policy());
     return new Compared(
         newer.version(),
         older,

@@ -14,6 +14,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
+import jakarta.ws.rs.core.UriInfo;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -52,6 +53,7 @@ final class InProcessPages {
     beans.put(InstantSource.class, clock);
     beans.put(Config.class, answering(Config.class, Map.of("getOptionalValue", Optional.empty())));
     beans.put(HttpServletRequest.class, answering(HttpServletRequest.class, Map.of()));
+    beans.put(UriInfo.class, answering(UriInfo.class, Map.of()));
     beans.put(Models.class, answering(Models.class, Map.of()));
     beans.put(
         SecurityContext.class,

@@ -1,12 +1,9 @@
 package org.candour.web.cases;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -16,7 +13,7 @@ import org.candour.application.work.search.SearchResults;
 import org.candour.application.work.worklist.CaseListFilter;
 import org.candour.application.work.worklist.ListService;
 import org.candour.http.Heavy;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -25,9 +22,7 @@ import org.candour.web.common.PageResponses;
 
 /** Lists and searches cases. */
 @Path("p/{partnership}/cases")
-@Controller
-@RequestScoped
-public class CaseListController extends AbstractController {
+public class CaseListController extends AbstractPageController {
   private static final int MAX_TEXT_LENGTH = 80;
 
   @Inject ListService listService;
@@ -44,8 +39,7 @@ public class CaseListController extends AbstractController {
     CaseListFilter filter =
         text.isBlank() ? CaseListFilters.parse(status, type, stage, outcome) : CaseListFilter.NONE;
     if (text.isBlank() && filter.isEmpty()) {
-      ListService.CaseListView list =
-          listService.browse(user(), Math.max(1, page)).orElseThrow(NotFoundException::new);
+      ListService.CaseListView list = found(listService.browse(user(), Math.max(1, page)));
       return render(list.caller(), SearchResults.listing(list.cases()), "", filter);
     }
     return show(caller(), text, filter, page);

@@ -1,9 +1,7 @@
 package org.candour.web.cases;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -19,7 +17,6 @@ import org.candour.web.common.AbstractController;
  * controller.
  */
 @Path("p/{partnership}/cases/{reference}")
-@RequestScoped
 public class ExportDownload extends AbstractController {
   private static final String ZIP = "application/zip";
 
@@ -40,7 +37,7 @@ public class ExportDownload extends AbstractController {
   }
 
   private static Response file(Optional<CaseExportService.Download> file) {
-    CaseExportService.Download download = file.orElseThrow(NotFoundException::new);
+    CaseExportService.Download download = found(file);
     return Response.ok(download.content().array(), ZIP)
         .header(
             HttpHeaders.CONTENT_DISPOSITION,

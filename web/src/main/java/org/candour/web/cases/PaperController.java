@@ -1,35 +1,25 @@
 package org.candour.web.cases;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.PaperView;
 import org.candour.application.common.request.Caller;
 import org.candour.http.Heavy;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 
 /** Shows a review's paper, compiled from the answers given. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/papers/{paper}")
-@Controller
-@RequestScoped
-public class PaperController extends AbstractController {
+public class PaperController extends AbstractPageController {
   private static final int FORBIDDEN = Response.Status.FORBIDDEN.getStatusCode();
-
-  @Inject CaseService caseService;
 
   @GET
   @Heavy
-  public Response show(@PathParam("review") String review, @PathParam("paper") String paper) {
-    PaperView view =
-        caseService.paper(user(), reference, review, paper).orElseThrow(NotFoundException::new);
+  public Response show(@PathParam("paper") String paper) {
+    PaperView view = found(caseService.paper(user(), reference, review, paper));
     Caller caller = view.view().caller();
     if (view.paper().isEmpty()) {
       return CaseHeader.redirectToDeclarations(caller, view.view());

@@ -1,11 +1,14 @@
 package org.candour.web.common;
 
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
+import jakarta.ws.rs.core.UriInfo;
 import java.security.Principal;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,30 +24,59 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.form.FormData;
 
 /**
  * The context of a request for a page or a download: who asks, and about which partnership and
  * case. Nothing is cached, so a view that is opened after a command shows its result.
  */
+@RequestScoped
 public abstract class AbstractController {
 
-  /** The partnership in the URL; empty if it names none. */
+  // The ids in the URL. Each is empty if the path has no such parameter.
   @PathParam("partnership")
   @DefaultValue("")
   protected String partnership = "";
 
-  /** The reference of the case in the URL; empty if it names none. */
   @PathParam("reference")
   @DefaultValue("")
   protected String reference = "";
+
+  @PathParam("review")
+  @DefaultValue("")
+  protected String review = "";
+
+  @PathParam("step")
+  @DefaultValue("")
+  protected String step = "";
+
+  @PathParam("agency")
+  @DefaultValue("")
+  protected String agency = "";
+
+  @PathParam("body")
+  @DefaultValue("")
+  protected String body = "";
+
+  @PathParam("meeting")
+  @DefaultValue("")
+  protected String meeting = "";
 
   @Context
   @SuppressWarnings("NullAway.Init")
   private SecurityContext security;
 
-  @Inject private PartnershipService partnerships;
-  @Inject private CaseService cases;
-  @Inject private MeetingService meetings;
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  private UriInfo address;
+
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  protected HttpServletRequest request;
+
+  @Inject protected PartnershipService partnershipService;
+  @Inject protected CaseService caseService;
+  @Inject protected MeetingService meetingService;
   @Inject private InstantSource serviceClock;
 
   /** Returns the signed-in user in the partnership. */
@@ -57,12 +89,17 @@ public abstract class AbstractController {
 
   /** Returns the user's roles in the partnership, or responds 404 if they have none. */
   protected Caller caller() {
-    return partnerships.caller(user()).orElseThrow(NotFoundException::new);
+    return partnershipService.caller(user()).orElseThrow(NotFoundException::new);
   }
 
   /** Returns the signed-in account, which {@link #user} resolves to a person. */
   protected PersonId account() {
     return new PersonId(principal().getName());
+  }
+
+  /** Returns the parameters in the query of the URL. */
+  protected FormData query() {
+    return new FormData(address.getQueryParameters());
   }
 
   protected Principal principal() {
@@ -76,12 +113,17 @@ public abstract class AbstractController {
 
   /** Opens the case for a request that reads more than the case itself. */
   protected CaseView openCase(ReadKind kind) {
-    return cases.view(user(), reference, kind).orElseThrow(NotFoundException::new);
+    return caseService.view(user(), reference, kind).orElseThrow(NotFoundException::new);
   }
 
   /** Returns the user's view of a meeting, or responds 404 if they have no access to it. */
   protected MeetingView openMeeting(String body, String meeting) {
-    return meetings.view(user(), body, meeting).orElseThrow(NotFoundException::new);
+    return meetingService.view(user(), body, meeting).orElseThrow(NotFoundException::new);
+  }
+
+  /** Returns what a service found, or responds 404. */
+  protected static <T> T found(Optional<T> result) {
+    return result.orElseThrow(NotFoundException::new);
   }
 
   protected Instant now() {

@@ -1,22 +1,17 @@
 package org.candour.web.meetings;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.work.worklist.ListService;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -26,19 +21,10 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Puts a review's decision on the agenda of an existing or a new meeting. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/plan-meeting")
-@Controller
-@RequestScoped
-public class AgendaController extends AbstractController {
+public class AgendaController extends AbstractPageController {
   @Inject NextTask nextTask;
-  @Inject MeetingService meetingService;
   @Inject ListService listService;
   @Inject MeetingEmailWarning emailWarning;
-
-  @PathParam("review")
-  String review = "";
-
-  @PathParam("step")
-  String step = "";
 
   @GET
   public Response form() {
@@ -94,9 +80,7 @@ public class AgendaController extends AbstractController {
   }
 
   private AgendaForm open(FormData data) {
-    AgendaForm form =
-        AgendaForm.of(openCase(), review, step, listService.meetings(user()))
-            .orElseThrow(NotFoundException::new);
+    AgendaForm form = found(AgendaForm.of(openCase(), review, step, listService.meetings(user())));
     return form.withDateNotes(
         meetingService.dateWarnings(user(), form.item(), form.candidateDays(data)));
   }

@@ -29,7 +29,6 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /**
  * The form that chooses or schedules the meeting at which a body takes a review's decision.
@@ -89,11 +88,9 @@ record AgendaForm(
 
   FormFlow flow() {
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "meetings/agenda.vm",
-                    CaseHeader.subpage(view, "Book the meeting"),
-                    page(form.data())))
+            "meetings/agenda.vm",
+            CaseHeader.subpage(view, "Book the meeting"),
+            form -> page(form.data()))
         .acceptingPastEvent()
         .controls(
             MeetingControls.MODE,

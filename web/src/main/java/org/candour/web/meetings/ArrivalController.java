@@ -1,10 +1,6 @@
 package org.candour.web.meetings;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -12,9 +8,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.MeetingCommand;
-import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
@@ -24,16 +19,7 @@ import org.candour.web.common.form.FormPage;
 
 /** Withdraws an arrival recorded by mistake, after showing the decisions that depend on it. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/arrivals/{place: \\d{1,9}}/withdraw")
-@Controller
-@RequestScoped
-public class ArrivalController extends AbstractController {
-  @Inject MeetingService meetingService;
-
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
+public class ArrivalController extends AbstractPageController {
 
   @PathParam("place")
   long sequence;
@@ -73,7 +59,7 @@ public class ArrivalController extends AbstractController {
   private FormPage page(MeetingView view) {
     String address = MeetingPage.address(view);
     MeetingArrivals arrivals = new MeetingArrivals(view, address);
-    MeetingArrivals.Row arrival = arrivals.find(sequence).orElseThrow(NotFoundException::new);
+    MeetingArrivals.Row arrival = found(arrivals.find(sequence));
     return new FormPage(
         "meetings/withdraw.vm",
         MeetingPage.subpage(view.caller(), view, "Withdraw an arrival"),

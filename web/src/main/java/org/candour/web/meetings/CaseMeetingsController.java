@@ -1,8 +1,6 @@
 package org.candour.web.meetings;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -12,14 +10,12 @@ import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 
 /** The Meetings tab of a case. */
 @Path("p/{partnership}/cases/{reference}/meetings")
-@Controller
-@RequestScoped
-public class CaseMeetingsController extends AbstractController {
+public class CaseMeetingsController extends AbstractPageController {
   @Inject PackService packs;
 
   @GET

@@ -4,7 +4,6 @@ import java.util.List;
 import org.candour.application.meetings.MeetingView;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** The forms that reschedule and cancel a meeting. */
 public record MeetingChangeForm(MeetingView view) {
@@ -40,8 +39,7 @@ public record MeetingChangeForm(MeetingView view) {
             .toList();
     View model = new View(MeetingPage.title(view), MeetingPage.address(view), undecided, warnings);
     // Neither page asks when it happened, so a refusal about that has no control.
-    return FormFlow.of(
-            form -> new FormPage(template, MeetingPage.subpage(view.caller(), view, title), model))
+    return FormFlow.of(template, MeetingPage.subpage(view.caller(), view, title), form -> model)
         .acceptingPastEvent()
         .refusalAt("happened", "");
   }

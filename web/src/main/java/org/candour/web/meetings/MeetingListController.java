@@ -1,11 +1,8 @@
 package org.candour.web.meetings;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -13,12 +10,11 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Set;
 import org.candour.application.common.request.Caller;
-import org.candour.application.meetings.MeetingService;
 import org.candour.application.work.worklist.ListService;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Constitution;
 import org.candour.engine.meetings.MeetingDetails;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -27,15 +23,11 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Lists the meetings of a partnership's bodies, and schedules new ones. */
 @Path("p/{partnership}/meetings")
-@Controller
-@RequestScoped
-public class MeetingListController extends AbstractController {
+public class MeetingListController extends AbstractPageController {
   @Inject ListService listService;
-  @Inject MeetingService meetingService;
 
   @Inject PageClock clock;
 
@@ -45,8 +37,7 @@ public class MeetingListController extends AbstractController {
 
   @GET
   public Response list() {
-    ListService.MeetingList list =
-        listService.meetingList(user()).orElseThrow(NotFoundException::new);
+    ListService.MeetingList list = found(listService.meetingList(user()));
     Caller caller = list.caller();
     return PageResponses.show(
         "meetings/meetings.vm",
@@ -97,14 +88,11 @@ public class MeetingListController extends AbstractController {
             .map(body -> new Option(body.id(), body.name()))
             .toList();
     return FormFlow.of(
+            "meetings/call.vm",
+            layout,
             form ->
-                new FormPage(
-                    "meetings/call.vm",
-                    layout,
-                    new Booking(
-                        bodies,
-                        warnings,
-                        MeetingDetailsFields.of(form.data(), MeetingDetails.NONE))))
+                new Booking(
+                    bodies, warnings, MeetingDetailsFields.of(form.data(), MeetingDetails.NONE)))
         .controls(
             Control.choice(
                 "body", caller.framework().bodies().keySet(), "Select the group that is meeting"),

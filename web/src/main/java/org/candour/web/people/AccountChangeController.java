@@ -1,16 +1,10 @@
 package org.candour.web.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.Optional;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.command.PeopleCommand;
@@ -20,17 +14,14 @@ import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Lets the business unit send a person a link that moves them to a new account. */
 @Path("p/{partnership}/people/account")
-@Controller
-@RequestScoped
-public class AccountChangeController extends AbstractController {
+public class AccountChangeController extends AbstractPageController {
   private static final Control<String> ADDRESS = Control.text("address");
 
   public record View(String name, String personId, String action, String back) {}
@@ -39,16 +30,16 @@ public class AccountChangeController extends AbstractController {
   @Inject EmailAvailability email;
 
   @GET
-  public Response form(@Context UriInfo here) {
+  public Response form() {
     Caller caller = caller();
     PeopleView view = view(caller);
-    PersonId person = person(view, new FormData(here.getQueryParameters()));
+    PersonId person = person(view, query());
     return flow(caller, view, person)
         .show(FormData.empty().with(ADDRESS.name(), view.roster().address(person).orElse("")));
   }
 
   @POST
-  public Response send(FormData form, @Context HttpServletRequest request) {
+  public Response send(FormData form) {
     Caller caller = caller();
     PeopleView view = view(caller);
     PersonId person = person(view, form);
@@ -70,23 +61,21 @@ public class AccountChangeController extends AbstractController {
             PeopleUrls.people(caller) + "/account",
             PeopleUrls.person(caller, person));
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "people/account.vm", PeopleUrls.subpage(caller, "Move to a new account"), page))
+            "people/account.vm", PeopleUrls.subpage(caller, "Move to a new account"), form -> page)
         .controls(ADDRESS);
   }
 
   private PeopleView view(Caller caller) {
-    return peopleService
-        .view(caller.user(), Optional.empty())
-        .filter(view -> caller.canManageAccounts())
-        .orElseThrow(NotFoundException::new);
+    return found(
+        peopleService
+            .view(caller.user(), Optional.empty())
+            .filter(view -> caller.canManageAccounts()));
   }
 
   private static PersonId person(PeopleView view, FormData form) {
-    return new AppointmentFormatter(view)
-        .person(form.text("who"))
-        .filter(person -> !InvitedPerson.isProvisional(person))
-        .orElseThrow(NotFoundException::new);
+    return found(
+        new AppointmentFormatter(view)
+            .person(form.text("who"))
+            .filter(person -> !InvitedPerson.isProvisional(person)));
   }
 }

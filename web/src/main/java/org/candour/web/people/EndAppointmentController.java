@@ -1,10 +1,7 @@
 package org.candour.web.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -16,7 +13,7 @@ import org.candour.application.people.PeopleView;
 import org.candour.application.work.worklist.ListService;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.form.FormData;
@@ -24,9 +21,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Ends an appointment, immediately or on a given date. */
 @Path("p/{partnership}/people/end/{appointment: [0-9a-z]{1,26}}")
-@Controller
-@RequestScoped
-public class EndAppointmentController extends AbstractController {
+public class EndAppointmentController extends AbstractPageController {
   @Inject PeopleService peopleService;
   @Inject ListService listService;
 
@@ -56,12 +51,8 @@ public class EndAppointmentController extends AbstractController {
   private EndAppointmentForm open() {
     Caller caller = caller();
     PeopleView view =
-        peopleService
-            .view(user(), Optional.empty())
-            .filter(PeopleView::manages)
-            .orElseThrow(NotFoundException::new);
-    AppointmentStatus status =
-        view.roster().appointment(appointment).orElseThrow(NotFoundException::new);
+        found(peopleService.view(user(), Optional.empty()).filter(PeopleView::manages));
+    AppointmentStatus status = found(view.roster().appointment(appointment));
     require(!status.withdrawn());
     return new EndAppointmentForm(status, view, caller);
   }

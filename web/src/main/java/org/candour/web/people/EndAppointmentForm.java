@@ -44,7 +44,7 @@ record EndAppointmentForm(AppointmentStatus status, PeopleView view, Caller call
       View appointment, String period, String ends, String reason, UncoveredWorkSection left) {}
 
   FormFlow flow() {
-    return FormFlow.of(form -> new FormPage("people/end-form.vm", layout(), details()))
+    return FormFlow.of("people/end-form.vm", layout(), form -> details())
         .controls(WHEN, UNTIL, BECAUSE, REASON);
   }
 

@@ -1,15 +1,10 @@
 package org.candour.web.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.Optional;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
@@ -17,7 +12,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -25,16 +20,14 @@ import org.candour.web.common.form.FormPage;
 
 /** Lets the business unit sign another person out everywhere. */
 @Path("p/{partnership}/people/sessions")
-@Controller
-@RequestScoped
-public class EndSessionsController extends AbstractController {
+public class EndSessionsController extends AbstractPageController {
   public record View(String name, String personId, String action, String back) {}
 
   @Inject PeopleService peopleService;
 
   @GET
-  public Response form(@Context UriInfo here) {
-    return flow(open(new FormData(here.getQueryParameters()))).show();
+  public Response form() {
+    return flow(open(query())).show();
   }
 
   @POST
@@ -51,14 +44,13 @@ public class EndSessionsController extends AbstractController {
 
   private View open(FormData data) {
     Caller caller = caller();
-    PeopleView people =
-        peopleService.view(caller.user(), Optional.empty()).orElseThrow(NotFoundException::new);
+    PeopleView people = found(peopleService.view(caller.user(), Optional.empty()));
     AppointmentFormatter formatter = new AppointmentFormatter(people);
     PersonId person =
-        formatter
-            .person(data.text("who"))
-            .filter(named -> people.canEndSessions(caller, named))
-            .orElseThrow(NotFoundException::new);
+        found(
+            formatter
+                .person(data.text("who"))
+                .filter(named -> people.canEndSessions(caller, named)));
     return new View(
         formatter.name(person),
         person.value(),

@@ -1,14 +1,11 @@
 package org.candour.web.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.common.command.InvitationCommand;
@@ -18,7 +15,7 @@ import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -30,9 +27,7 @@ import org.candour.web.common.form.FormPage;
  * an account.
  */
 @Path("p/{partnership}/people/invited")
-@Controller
-@RequestScoped
-public class PendingInvitationController extends AbstractController {
+public class PendingInvitationController extends AbstractPageController {
   @Inject PeopleService peopleService;
   @Inject EmailAvailability email;
 
@@ -48,7 +43,7 @@ public class PendingInvitationController extends AbstractController {
   }
 
   @POST
-  public Response send(FormData data, @Context HttpServletRequest request) {
+  public Response send(FormData data) {
     Caller caller = caller();
     PeopleCommand command = command(data);
     return FormFlow.of(form -> peoplePage(caller))
@@ -59,8 +54,7 @@ public class PendingInvitationController extends AbstractController {
   }
 
   private FormPage peoplePage(Caller caller) {
-    PeopleView view =
-        peopleService.view(user(), Optional.empty()).orElseThrow(NotFoundException::new);
+    PeopleView view = found(peopleService.view(user(), Optional.empty()));
     return new FormPage(
         "people/people.vm",
         PeopleUrls.page(caller, "People"),
@@ -78,7 +72,7 @@ public class PendingInvitationController extends AbstractController {
   }
 
   private static PersonId invitee(FormData form) {
-    return form.person("who").orElseThrow(NotFoundException::new);
+    return found(form.person("who"));
   }
 
   private static long accountRequest(FormData form) {

@@ -1,16 +1,11 @@
 package org.candour.web.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -22,18 +17,15 @@ import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.application.work.worklist.ListService;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Shows a partnership's people, the seats of its bodies, and its own journal. */
 @Path("p/{partnership}/people")
-@Controller
-@RequestScoped
-public class PeopleController extends AbstractController {
+public class PeopleController extends AbstractPageController {
   private static final Control<LocalDate> SEATS_ON = Control.date("on", "The day");
 
   @Inject ListService listService;
@@ -64,8 +56,7 @@ public class PeopleController extends AbstractController {
       @QueryParam("ended") @DefaultValue("") String ended) {
     Caller caller = caller();
     PeopleView view = view(caller, Optional.empty());
-    PersonId person =
-        new AppointmentFormatter(view).person(personId).orElseThrow(NotFoundException::new);
+    PersonId person = found(new AppointmentFormatter(view).person(personId));
     return PageResponses.show(
         "people/person.vm",
         PeopleUrls.subpage(caller, new AppointmentFormatter(view).name(person)),
@@ -87,14 +78,12 @@ public class PeopleController extends AbstractController {
 
   @GET
   @Path("seats")
-  public Response seats(@Context UriInfo here) {
+  public Response seats() {
     Caller caller = caller();
-    FormData query = new FormData(here.getQueryParameters());
+    FormData query = query();
     SeatsPage seats = SeatsPage.of(view(caller, SEATS_ON.find(query)), caller);
     FormFlow flow =
-        FormFlow.of(
-                form ->
-                    new FormPage("people/seats.vm", PeopleUrls.page(caller, "Membership"), seats))
+        FormFlow.of("people/seats.vm", PeopleUrls.page(caller, "Membership"), form -> seats)
             .controls(SEATS_ON);
     return flow.ifValid(query, () -> flow.show(query));
   }
@@ -103,8 +92,7 @@ public class PeopleController extends AbstractController {
   @Path("history")
   public Response history() {
     Caller caller = caller();
-    PeopleHistory history =
-        auditTrailService.ofPartnership(caller.user()).orElseThrow(NotFoundException::new);
+    PeopleHistory history = found(auditTrailService.ofPartnership(caller.user()));
     return PageResponses.show(
         "people/history.vm",
         PeopleUrls.page(caller, "People history"),
@@ -116,9 +104,7 @@ public class PeopleController extends AbstractController {
   public Response readings(@QueryParam("page") @DefaultValue("1") int page) {
     Caller caller = caller();
     ListRows.Page<ListRows.AccessLogRow> rows =
-        auditTrailService
-            .accessLog(caller.user(), Math.max(1, page))
-            .orElseThrow(NotFoundException::new);
+        found(auditTrailService.accessLog(caller.user(), Math.max(1, page)));
     return PageResponses.show(
         "people/readings.vm",
         PeopleUrls.page(caller, "Partnership access log"),
@@ -126,6 +112,6 @@ public class PeopleController extends AbstractController {
   }
 
   private PeopleView view(Caller caller, Optional<LocalDate> day) {
-    return peopleService.view(caller.user(), day).orElseThrow(NotFoundException::new);
+    return found(peopleService.view(caller.user(), day));
   }
 }

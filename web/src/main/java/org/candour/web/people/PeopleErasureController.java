@@ -1,9 +1,6 @@
 package org.candour.web.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import org.candour.application.common.command.CommandOptions;
@@ -21,8 +18,6 @@ import org.candour.web.records.erasure.ErasureForm;
 
 /** Erases a name, a declaration or a reason from the partnership's own journal. */
 @Path("p/{partnership}/people/erase/{place: \\d{1,9}}")
-@Controller
-@RequestScoped
 public class PeopleErasureController extends AbstractErasureController<Caller> {
   @Inject PeopleService peopleService;
   @Inject AuditTrailService auditTrailService;
@@ -57,10 +52,7 @@ public class PeopleErasureController extends AbstractErasureController<Caller> {
 
   @Override
   protected ErasureForm buildForm(Caller caller, FormData formData) {
-    PeopleHistory history =
-        auditTrailService.ofPartnership(caller.user()).orElseThrow(NotFoundException::new);
-    return new PeopleErasure(history, caller)
-        .form(sequence, formData)
-        .orElseThrow(NotFoundException::new);
+    PeopleHistory history = found(auditTrailService.ofPartnership(caller.user()));
+    return found(new PeopleErasure(history, caller).form(sequence, formData));
   }
 }

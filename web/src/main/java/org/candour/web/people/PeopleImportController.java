@@ -1,14 +1,9 @@
 package org.candour.web.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.imports.ImportPreview;
@@ -20,7 +15,7 @@ import org.candour.application.people.PeopleService;
 import org.candour.domain.rule.Plural;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
@@ -30,9 +25,7 @@ import org.candour.web.common.imports.ImportPage;
 
 /** Imports people and their roles from a spreadsheet or Word table. */
 @Path("p/{partnership}/people/import")
-@Controller
-@RequestScoped
-public class PeopleImportController extends AbstractController {
+public class PeopleImportController extends AbstractPageController {
   private static final String TITLE = "Import people";
 
   @Inject PeopleService peopleService;
@@ -55,20 +48,19 @@ public class PeopleImportController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response submit(FormData form, @Context HttpServletRequest http) {
+  public Response submit(FormData form) {
     Caller caller = caller();
-    return flow(caller)
-        .submit(form, UploadedFormFile.of(http), result -> saved(caller, result, http));
+    return flow(caller).submit(form, UploadedFormFile.of(request), result -> saved(caller, result));
   }
 
-  private Response saved(Caller caller, ImportResult result, HttpServletRequest http) {
+  private Response saved(Caller caller, ImportResult result) {
     ImportPreview<?> preview = result.preview();
     return PageResponses.show(
         "people/imported.vm",
         PeopleUrls.subpage(caller, "People imported")
             .withBanner(Plural.groupedCount(preview.taken().size(), "row") + " imported."),
         new ImportedPage(
-            result.links().stream().map(link -> InvitationLinkPage.of(link, http)).toList(),
+            result.links().stream().map(link -> InvitationLinkPage.of(link, request)).toList(),
             email.hasServer(),
             preview.leftOut().stream()
                 .filter(row -> isBelowHeadings(row, preview) && !PeopleService.isUnchanged(row))
@@ -89,9 +81,7 @@ public class PeopleImportController extends AbstractController {
   private ImportFlow flow(Caller caller) {
     String people = PeopleUrls.people(caller);
     return new ImportFlow(
-        peopleService
-            .importer(caller.user(), !email.hasServer())
-            .orElseThrow(NotFoundException::new),
+        found(peopleService.importer(caller.user(), !email.hasServer())),
         new ImportPage.Wording(
             "",
             TITLE,

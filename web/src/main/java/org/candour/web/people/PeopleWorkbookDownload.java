@@ -1,9 +1,7 @@
 package org.candour.web.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -17,7 +15,6 @@ import org.candour.web.common.AbstractController;
 
 /** Downloads a blank list of people to fill in and import. */
 @Path("p/{partnership}/people/workbook")
-@RequestScoped
 public class PeopleWorkbookDownload extends AbstractController {
   @Inject PeopleService peopleService;
 
@@ -25,10 +22,7 @@ public class PeopleWorkbookDownload extends AbstractController {
   @Heavy
   public Response download() {
     PeopleView view =
-        peopleService
-            .view(user(), Optional.empty())
-            .filter(PeopleView::manages)
-            .orElseThrow(NotFoundException::new);
+        found(peopleService.view(user(), Optional.empty()).filter(PeopleView::manages));
     return DownloadResponses.workbook(
         new SpreadsheetDownload("people", new PeopleWorkbook(PeopleListChoices.of(view))));
   }

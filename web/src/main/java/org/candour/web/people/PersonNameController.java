@@ -1,20 +1,15 @@
 package org.candour.web.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.PageResponses;
@@ -23,15 +18,13 @@ import org.candour.web.common.form.FormFlow;
 
 /** Adds or renames a person. */
 @Path("p/{partnership}/people/name")
-@Controller
-@RequestScoped
-public class PersonNameController extends AbstractController {
+public class PersonNameController extends AbstractPageController {
   @Inject PeopleService peopleService;
 
   @GET
-  public Response form(@Context UriInfo here) {
+  public Response form() {
     PersonNameForm form = open();
-    FormData query = new FormData(here.getQueryParameters());
+    FormData query = query();
     return form.flow().editing(form.stored(query)).show(query);
   }
 
@@ -55,10 +48,7 @@ public class PersonNameController extends AbstractController {
   private PersonNameForm open() {
     Caller caller = caller();
     PeopleView view =
-        peopleService
-            .view(user(), Optional.empty())
-            .filter(PeopleView::manages)
-            .orElseThrow(NotFoundException::new);
+        found(peopleService.view(user(), Optional.empty()).filter(PeopleView::manages));
     return new PersonNameForm(view, caller);
   }
 }

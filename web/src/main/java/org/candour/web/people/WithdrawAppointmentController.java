@@ -1,8 +1,6 @@
 package org.candour.web.people;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
@@ -20,7 +18,7 @@ import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
@@ -30,9 +28,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Withdraws an appointment entry that was made by mistake. */
 @Path("p/{partnership}/people/withdraw/{place: \\d{1,9}}")
-@Controller
-@RequestScoped
-public class WithdrawAppointmentController extends AbstractController {
+public class WithdrawAppointmentController extends AbstractPageController {
   private static final Control<String> REASON =
       Control.narrative("reason", "The reason").required("Enter what was wrong");
 
@@ -73,15 +69,13 @@ public class WithdrawAppointmentController extends AbstractController {
   }
 
   private FormFlow flow(Caller caller) {
-    PeopleView view =
-        peopleService.view(user(), Optional.empty()).orElseThrow(NotFoundException::new);
+    PeopleView view = found(peopleService.view(user(), Optional.empty()));
     return FormFlow.of(form -> page(caller)).controls(REASON).version(view.tag());
   }
 
   /** Reading the history is logged, so it is read only when the page is shown. */
   private FormPage page(Caller caller) {
-    PeopleHistory history =
-        auditTrailService.ofPartnership(user()).orElseThrow(NotFoundException::new);
+    PeopleHistory history = found(auditTrailService.ofPartnership(user()));
     require(history.people().manages());
     JournalEntry entry =
         history.entries().stream()

@@ -1,8 +1,6 @@
 package org.candour.web.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.StoredFramework;
-import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyUpdateService;
@@ -27,7 +24,7 @@ import org.candour.config.prose.PlainPolicy;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -37,12 +34,9 @@ import org.candour.web.policy.PolicyPage.WarningView;
 
 /** Shows the policy in force today in plain language. */
 @Path("p/{partnership}/policy")
-@Controller
-@RequestScoped
-public class PolicyController extends AbstractController {
+public class PolicyController extends AbstractPageController {
   @Inject PolicyUpdateService policyUpdateService;
   @Inject DraftService draftService;
-  @Inject PartnershipService partnershipService;
   @Inject InstantSource clock;
 
   @GET

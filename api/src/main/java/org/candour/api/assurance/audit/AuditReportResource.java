@@ -1,6 +1,5 @@
 package org.candour.api.assurance.audit;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -14,7 +13,6 @@ import java.util.Map;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditReportService;
 import org.candour.application.cases.files.AttachmentService;
@@ -28,8 +26,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the report that is drafted from an audit. */
 @Path("partnerships/{partnership}/cases/{reference}/audit/report")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class AuditReportResource extends AbstractResource {
   private static final OutcomeResponses<AuditReport> RESPONSES =
       new OutcomeResponses<>(AuditReportResponse::of, report -> report.view().caseView().tag());
@@ -89,10 +85,10 @@ public class AuditReportResource extends AbstractResource {
   }
 
   private AuditReport open() {
-    return auditReportService.view(user(), reference).orElseThrow(ProblemException::notFound);
+    return found(auditReportService.view(user(), reference));
   }
 
   private GeneratedPaper paper() {
-    return auditReportService.paper(user(), reference).orElseThrow(ProblemException::notFound);
+    return found(auditReportService.paper(user(), reference));
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.api.assurance.audit;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -13,7 +12,6 @@ import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -25,46 +23,33 @@ import org.candour.http.RateLimited;
 
 /** REST endpoint for an audit. Agencies are asked and chased through the requests of its step. */
 @Path("partnerships/{partnership}/cases/{reference}/audit")
-@RequestScoped
 public class AuditResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
   @Inject AuditService auditService;
 
   @GET
-  @Produces(MediaType.APPLICATION_JSON)
   public AuditResponse read() {
-    return auditService
-        .view(user(), reference)
-        .map(AuditResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return AuditResponse.of(found(auditService.view(user(), reference)));
   }
 
   @GET
   @Path("forms/{agency}/{subject}")
-  @Produces(MediaType.APPLICATION_JSON)
-  public AuditFormResponse form(
-      @PathParam("agency") String agency, @PathParam("subject") String subject) {
-    return auditService
-        .form(user(), reference, agency, subject)
-        .map(AuditFormResponse::of)
-        .orElseThrow(ProblemException::notFound);
+  public AuditFormResponse form(@PathParam("subject") String subject) {
+    return AuditFormResponse.of(found(auditService.form(user(), reference, agency, subject)));
   }
 
   @GET
   @Path("spreadsheet")
   @RateLimited(RateLimit.EXPORT)
+  @Produces(MediaType.WILDCARD)
   public Response spreadsheet() {
-    return auditService
-        .spreadsheet(user(), reference)
-        .map(DownloadResponses::workbook)
-        .orElseThrow(ProblemException::notFound);
+    return DownloadResponses.workbook(found(auditService.spreadsheet(user(), reference)));
   }
 
   @POST
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @Produces(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(JsonRequest json) {
     TenantUser user = caller().user();

@@ -1,18 +1,15 @@
 package org.candour.api.assurance.learning;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.LearningCommand;
@@ -22,8 +19,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the findings, learning events and course of a case or matter. */
 @Path("partnerships/{partnership}/cases/{reference}/learning")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CaseLearningResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
@@ -32,10 +27,7 @@ public class CaseLearningResource extends AbstractResource {
 
   @GET
   public CaseLearningResponse read() {
-    return learningService
-        .view(user(), reference)
-        .map(CaseLearningResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return CaseLearningResponse.of(found(learningService.view(user(), reference)));
   }
 
   @POST

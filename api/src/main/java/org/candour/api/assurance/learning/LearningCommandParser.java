@@ -3,7 +3,6 @@ package org.candour.api.assurance.learning;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
@@ -15,28 +14,27 @@ public record LearningCommandParser(JsonRequest json, String review, boolean han
   private static final int MAX_LIST_LENGTH = 200_000;
 
   private static final Map<String, Function<LearningCommandParser, LearningCommand>> PARSERS =
-      new TreeMap<>(
-          Map.of(
-              "record-finding",
-              LearningCommandParser::recordFinding,
-              "classify-finding",
-              LearningCommandParser::classifyFinding,
-              "classify-recommendation",
-              LearningCommandParser::classifyRecommendation,
-              "arrange-learning-event",
-              LearningCommandParser::arrange,
-              "cancel-learning-event",
-              LearningCommandParser::cancel,
-              "record-event-attendance",
-              LearningCommandParser::attendance,
-              "link-findings",
-              LearningCommandParser::link,
-              "add-participants",
-              LearningCommandParser::participants,
-              "send-survey",
-              LearningCommandParser::survey,
-              "remove-survey-comment",
-              LearningCommandParser::removeComment));
+      Map.of(
+          "record-finding",
+          LearningCommandParser::recordFinding,
+          "classify-finding",
+          LearningCommandParser::classifyFinding,
+          "classify-recommendation",
+          LearningCommandParser::classifyRecommendation,
+          "arrange-learning-event",
+          LearningCommandParser::arrange,
+          "cancel-learning-event",
+          LearningCommandParser::cancel,
+          "record-event-attendance",
+          LearningCommandParser::attendance,
+          "link-findings",
+          LearningCommandParser::link,
+          "add-participants",
+          LearningCommandParser::participants,
+          "send-survey",
+          LearningCommandParser::survey,
+          "remove-survey-comment",
+          LearningCommandParser::removeComment);
 
   /** Returns the allowed values of {@code do}. */
   public static Set<String> names() {
@@ -49,7 +47,7 @@ public record LearningCommandParser(JsonRequest json, String review, boolean han
    * @param handOver whether survey links are returned, because they cannot be emailed
    */
   public static LearningCommand read(JsonRequest json, boolean handOver) {
-    return json.oneOf("do", PARSERS, LearningCommandParser::placeholder)
+    return json.command(PARSERS)
         .apply(new LearningCommandParser(json, json.text("review"), handOver));
   }
 
@@ -123,10 +121,5 @@ public record LearningCommandParser(JsonRequest json, String review, boolean han
 
   private SurveyAudience audience() {
     return json.oneOf("audience", WireCodes.all(SurveyAudience.class), SurveyAudience.PARTICIPANTS);
-  }
-
-  private LearningCommand placeholder() {
-    json.ignoreUnknownFields();
-    return new LearningCommand.LinkFindings(review, List.of());
   }
 }

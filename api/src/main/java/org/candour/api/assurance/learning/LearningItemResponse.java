@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.assurance.learning.EarlierLearning;
 import org.candour.application.assurance.learning.LearningItem;
-import org.candour.domain.journal.ActionPlanEvent;
 
 /** A finding or recommendation, with what was done about it. */
 public record LearningItemResponse(
@@ -23,15 +22,7 @@ public record LearningItemResponse(
     List<String> sharedWords,
     int identical,
     List<String> responses,
-    List<ActionTaken> actions) {
-  /** An action that responds to it, and whether it worked. */
-  public record ActionTaken(
-      String text,
-      String owner,
-      String status,
-      String progress,
-      Optional<ActionPlanEvent.ImpactChecked.Result> effect,
-      String evidence) {}
+    List<LearningItem.Action> actions) {
 
   static LearningItemResponse of(LearningItem item) {
     return of(new EarlierLearning.Match(item, List.of()));
@@ -58,16 +49,6 @@ public record LearningItemResponse(
         match.words(),
         match.repeats(),
         item.responses(),
-        item.actions().stream()
-            .map(
-                action ->
-                    new ActionTaken(
-                        action.text(),
-                        action.owner(),
-                        action.status(),
-                        action.progress(),
-                        action.effect(),
-                        action.evidence()))
-            .toList());
+        item.actions());
   }
 }

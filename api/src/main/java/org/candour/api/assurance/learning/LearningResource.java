@@ -1,6 +1,5 @@
 package org.candour.api.assurance.learning;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
@@ -17,7 +16,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.assurance.learning.BulletinFiles;
 import org.candour.application.assurance.learning.LearningLibrary;
 import org.candour.application.assurance.learning.LearningService;
@@ -30,14 +28,12 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for the partnership's findings, bulletins and learning events. */
 @Path("partnerships/{partnership}/learning")
-@RequestScoped
 public class LearningResource extends AbstractResource {
   @Inject LearningService learningService;
   @Inject SharingService sharingService;
   @Inject BulletinFiles files;
 
   @GET
-  @Produces(MediaType.APPLICATION_JSON)
   public LearningResponse list(
       @QueryParam("theme") @DefaultValue("") String theme,
       @QueryParam("kind") @DefaultValue("") String kind,
@@ -46,9 +42,7 @@ public class LearningResource extends AbstractResource {
     LearningLibrary.Filter filter =
         new LearningLibrary.Filter(theme, LearningLibrary.Kind.of(kind), text);
     LearningLibrary library =
-        learningService
-            .library(user(), filter, QueryParams.page(page))
-            .orElseThrow(ProblemException::notFound);
+        found(learningService.library(user(), filter, QueryParams.page(page)));
     if (!kind.isEmpty() && filter.kind().isEmpty()) {
       throw InvalidRequestException.of(
           "kind", "“kind” must be findings, good-practice, repeated or recommendations.");
@@ -62,28 +56,20 @@ public class LearningResource extends AbstractResource {
 
   @GET
   @Path("shared")
-  @Produces(MediaType.APPLICATION_JSON)
   public SharedLearningResponse.All shared() {
     return new SharedLearningResponse.All(
-        sharingService.list(user()).orElseThrow(ProblemException::notFound).stream()
-            .map(SharedLearningResponse::of)
-            .toList());
+        found(sharingService.list(user())).stream().map(SharedLearningResponse::of).toList());
   }
 
   @GET
   @Path("shared/{learningItem}")
-  @Produces(MediaType.APPLICATION_JSON)
   public SharedLearningResponse get(@PathParam("learningItem") String id) {
-    return sharingService
-        .view(user(), id)
-        .map(SharedLearningResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return SharedLearningResponse.of(found(sharingService.view(user(), id)));
   }
 
   @POST
   @Path("shared/{learningItem}")
   @Consumes(MediaType.APPLICATION_JSON)
-  @Produces(MediaType.APPLICATION_JSON)
   public Response answer(@PathParam("learningItem") String id, JsonRequest json) {
     TenantUser user = caller().user();
     SharingCommand command = SharingCommandParser.read(json, id);
@@ -95,9 +81,9 @@ public class LearningResource extends AbstractResource {
 
   @GET
   @Path("shared/{learningItem}/files/{number}")
+  @Produces(MediaType.WILDCARD)
   public Response file(@PathParam("learningItem") String id, @PathParam("number") String number) {
-    BulletinFiles.Download found =
-        files.find(user(), id, number).orElseThrow(ProblemException::notFound);
+    BulletinFiles.Download found = found(files.find(user(), id, number));
     return DownloadResponses.published(
         found.title(), found.file(), out -> files.writeTo(found, out));
   }

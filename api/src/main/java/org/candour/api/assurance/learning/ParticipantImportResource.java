@@ -1,12 +1,9 @@
 package org.candour.api.assurance.learning;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -15,7 +12,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.imports.ImportRequest;
 import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.common.command.Outcome;
@@ -27,8 +23,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint that imports the participants of a course. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/participants/import")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ParticipantImportResource extends AbstractResource {
   @Inject LearningService learningService;
 
@@ -36,12 +30,12 @@ public class ParticipantImportResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response run(@PathParam("review") String review, JsonRequest json) {
+  public Response run(JsonRequest json) {
     CaseLearning learning =
-        learningService
-            .view(user(), reference)
-            .filter(found -> found.review(review).isPresent())
-            .orElseThrow(ProblemException::notFound);
+        found(
+            learningService
+                .view(user(), reference)
+                .filter(found -> found.review(review).isPresent()));
     ImportRequest request = ImportRequest.read(json, commandOptions().strictness());
     Outcome<ImportResult> outcome =
         learningService

@@ -2,7 +2,6 @@ package org.candour.api.assurance.learning;
 
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
@@ -12,14 +11,13 @@ import org.candour.domain.learning.AttendeeRole;
 /** Parses an answer to a bulletin or learning event. The {@code do} field selects the command. */
 public record SharingCommandParser(JsonRequest json, String item) {
   private static final Map<String, Function<SharingCommandParser, SharingCommand>> PARSERS =
-      new TreeMap<>(
-          Map.of(
-              "name-attendee",
-              SharingCommandParser::attendee,
-              "confirm-shared",
-              SharingCommandParser::confirm,
-              "remind-to-share",
-              SharingCommandParser::remind));
+      Map.of(
+          "name-attendee",
+          SharingCommandParser::attendee,
+          "confirm-shared",
+          SharingCommandParser::confirm,
+          "remind-to-share",
+          SharingCommandParser::remind);
 
   /** Returns the allowed values of {@code do}. */
   public static Set<String> names() {
@@ -28,8 +26,7 @@ public record SharingCommandParser(JsonRequest json, String item) {
 
   /** Parses the command. Validation errors are collected in the request. */
   public static SharingCommand read(JsonRequest json, String item) {
-    return json.oneOf("do", PARSERS, SharingCommandParser::placeholder)
-        .apply(new SharingCommandParser(json, item));
+    return json.command(PARSERS).apply(new SharingCommandParser(json, item));
   }
 
   private SharingCommand attendee() {
@@ -47,10 +44,5 @@ public record SharingCommandParser(JsonRequest json, String item) {
 
   private SharingCommand remind() {
     return new SharingCommand.RemindAgenciesToShare(item);
-  }
-
-  private SharingCommand placeholder() {
-    json.ignoreUnknownFields();
-    return remind();
   }
 }

@@ -1,16 +1,11 @@
 package org.candour.api.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
 
 /** REST endpoint that lists a case's challenges, however they were raised. */
 @Path("partnerships/{partnership}/cases/{reference}/challenges")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ChallengesResource extends AbstractResource {
   @GET
   public ChallengesResponse list() {

@@ -19,17 +19,13 @@ public record SampleResponse(
     Row sample,
     Optional<String> populationHash,
     Optional<Integer> drawn,
-    List<Case> cases,
-    Optional<Again> repeated)
+    List<SampleView.Drawn> cases,
+    Optional<SampleView.Repeated> repeated)
     implements JsonResponse {
 
   static SampleResponse of(SampleView view) {
     return new SampleResponse(
-        Row.of(view.row()),
-        view.populationHash(),
-        view.drawn(),
-        view.cases().stream().map(Case::of).toList(),
-        view.repeated().map(Again::of));
+        Row.of(view.row()), view.populationHash(), view.drawn(), view.cases(), view.repeated());
   }
 
   /** Samples, newest first. */
@@ -59,26 +55,6 @@ public record SampleResponse(
           row.size(),
           row.seed(),
           row.population());
-    }
-  }
-
-  /** A case in the sample. */
-  public record Case(
-      String reference,
-      String number,
-      Optional<LocalDate> received,
-      List<String> concepts,
-      int notes) {
-    static Case of(SampleView.Drawn drawn) {
-      return new Case(
-          drawn.reference(), drawn.number(), drawn.received(), drawn.concepts(), drawn.notes());
-    }
-  }
-
-  /** The result of repeating the draw. */
-  public record Again(boolean same, int population, int added, int gone) {
-    static Again of(SampleView.Repeated repeated) {
-      return new Again(repeated.same(), repeated.population(), repeated.added(), repeated.gone());
     }
   }
 }

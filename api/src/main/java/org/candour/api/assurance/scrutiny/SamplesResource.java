@@ -1,13 +1,11 @@
 package org.candour.api.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -15,7 +13,6 @@ import jakarta.ws.rs.core.UriInfo;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.SamplingCommand;
@@ -28,8 +25,6 @@ import org.candour.http.RateLimited;
  * administer it.
  */
 @Path("partnerships/{partnership}/scrutiny/samples")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class SamplesResource extends AbstractResource {
   @Inject ScrutinyService scrutinyService;
 
@@ -37,9 +32,7 @@ public class SamplesResource extends AbstractResource {
   @GET
   public SampleResponse.All list() {
     return new SampleResponse.All(
-        scrutinyService.samples(user()).orElseThrow(ProblemException::notFound).stream()
-            .map(SampleResponse.Row::of)
-            .toList());
+        found(scrutinyService.samples(user())).stream().map(SampleResponse.Row::of).toList());
   }
 
   /**
@@ -69,9 +62,6 @@ public class SamplesResource extends AbstractResource {
   @Path("{place}")
   @RateLimited(RateLimit.COMPARISON)
   public SampleResponse get(@PathParam("place") long sequence) {
-    return scrutinyService
-        .sample(user(), sequence)
-        .map(SampleResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return SampleResponse.of(found(scrutinyService.sample(user(), sequence)));
   }
 }

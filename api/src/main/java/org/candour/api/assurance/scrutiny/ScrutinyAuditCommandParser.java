@@ -3,7 +3,6 @@ package org.candour.api.assurance.scrutiny;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -23,66 +22,64 @@ public final class ScrutinyAuditCommandParser {
 
   private static final Map<String, BiFunction<JsonRequest, JsonAnswerParser, ScrutinyAuditCommand>>
       AUDIT =
-          new TreeMap<>(
-              Map.of(
-                  "take-sample",
-                      (json, answers) ->
-                          new ScrutinyAuditCommand.TakeScrutinySample(
-                              new SamplingFrame(
-                                  json.day("from"), json.day("to"), json.optionalText("concept")),
-                              json.number("size"),
-                              json.text("seed"),
-                              json.flag("blind")),
-                  "record-own-decision",
-                      (json, answers) ->
-                          new ScrutinyAuditCommand.RecordOwnDecision(
-                              json.number("position"),
-                              Optional.of(json.text("option")),
-                              json.narrative("reasons")),
-                  "reveal-outcome",
-                      (json, answers) ->
-                          new ScrutinyAuditCommand.RecordOwnDecision(
-                              json.number("position"), Optional.empty(), ""),
-                  "save-worksheet",
-                      (json, answers) ->
-                          new ScrutinyAuditCommand.SaveWorksheet(
-                              json.number("position"), answers.parseAll(json, "answers")),
-                  "leave-out-case",
-                      (json, answers) ->
-                          new ScrutinyAuditCommand.LeaveOutCase(
-                              json.number("position"), json.narrative("reason")),
-                  "save-report",
-                      (json, answers) ->
-                          new ScrutinyAuditCommand.SaveScrutinyReport(
-                              json.optionalReportText("findings").orElse(""),
-                              json.optionalReportText("conclusions").orElse(""),
-                              json.objects(
-                                  "recommendations",
-                                  recommendation -> recommendation.narrative("text")),
-                              revision(json),
-                              json.declaresMarkdown()),
-                  "submit-report",
-                      (json, answers) ->
-                          new ScrutinyAuditCommand.SubmitScrutinyReport(
-                              revision(json), json.flag("namesChecked"))));
+          Map.of(
+              "take-sample",
+                  (json, answers) ->
+                      new ScrutinyAuditCommand.TakeScrutinySample(
+                          new SamplingFrame(
+                              json.day("from"), json.day("to"), json.optionalText("concept")),
+                          json.number("size"),
+                          json.text("seed"),
+                          json.flag("blind")),
+              "record-own-decision",
+                  (json, answers) ->
+                      new ScrutinyAuditCommand.RecordOwnDecision(
+                          json.number("position"),
+                          Optional.of(json.text("option")),
+                          json.narrative("reasons")),
+              "reveal-outcome",
+                  (json, answers) ->
+                      new ScrutinyAuditCommand.RecordOwnDecision(
+                          json.number("position"), Optional.empty(), ""),
+              "save-worksheet",
+                  (json, answers) ->
+                      new ScrutinyAuditCommand.SaveWorksheet(
+                          json.number("position"), answers.parseAll(json, "answers")),
+              "leave-out-case",
+                  (json, answers) ->
+                      new ScrutinyAuditCommand.LeaveOutCase(
+                          json.number("position"), json.narrative("reason")),
+              "save-report",
+                  (json, answers) ->
+                      new ScrutinyAuditCommand.SaveScrutinyReport(
+                          json.optionalReportText("findings").orElse(""),
+                          json.optionalReportText("conclusions").orElse(""),
+                          json.objects(
+                              "recommendations",
+                              recommendation -> recommendation.narrative("text")),
+                          revision(json),
+                          json.declaresMarkdown()),
+              "submit-report",
+                  (json, answers) ->
+                      new ScrutinyAuditCommand.SubmitScrutinyReport(
+                          revision(json), json.flag("namesChecked")));
 
   private static final Map<String, Function<JsonRequest, ScrutinyAuditCommand>> DIARY =
-      new TreeMap<>(
-          Map.of(
-              "save-diary-entry",
-                  json ->
-                      new ScrutinyAuditCommand.SaveDiaryEntry(
-                          json.optionalSequenceNumber("replaces"),
-                          json.oneOf(
-                              "activity",
-                              WireCodes.all(ScrutinyAuditEvent.DiaryKind.class),
-                              ScrutinyAuditEvent.DiaryKind.OTHER),
-                          json.day("on"),
-                          json.optionalText("meeting"),
-                          json.optionalText("subject").orElse(""),
-                          json.optionalNarrative("notes").orElse("")),
-              "remove-diary-entry",
-                  json -> new ScrutinyAuditCommand.RemoveDiaryEntry(json.sequenceNumber("place"))));
+      Map.of(
+          "save-diary-entry",
+              json ->
+                  new ScrutinyAuditCommand.SaveDiaryEntry(
+                      json.optionalSequenceNumber("replaces"),
+                      json.oneOf(
+                          "activity",
+                          WireCodes.all(ScrutinyAuditEvent.DiaryKind.class),
+                          ScrutinyAuditEvent.DiaryKind.OTHER),
+                      json.day("on"),
+                      json.optionalText("meeting"),
+                      json.optionalText("subject").orElse(""),
+                      json.optionalNarrative("notes").orElse("")),
+          "remove-diary-entry",
+              json -> new ScrutinyAuditCommand.RemoveDiaryEntry(json.sequenceNumber("place")));
 
   private ScrutinyAuditCommandParser() {}
 
@@ -98,19 +95,14 @@ public final class ScrutinyAuditCommandParser {
             ScrutinyRules.worksheet(type).stream()
                 .map(PathwayQuestion::field)
                 .collect(Collectors.groupingBy(Field::id)));
-    return json.oneOf("do", AUDIT, (unknown, parser) -> placeholder(unknown)).apply(json, answers);
+    return json.command(AUDIT).apply(json, answers);
   }
 
   public static ScrutinyAuditCommand readDiary(JsonRequest json) {
-    return json.oneOf("do", DIARY, ScrutinyAuditCommandParser::placeholder).apply(json);
+    return json.command(DIARY).apply(json);
   }
 
   private static long revision(JsonRequest json) {
     return json.optionalSequenceNumber("revision").orElse(0L);
-  }
-
-  private static ScrutinyAuditCommand placeholder(JsonRequest json) {
-    json.ignoreUnknownFields();
-    return new ScrutinyAuditCommand.RemoveDiaryEntry(0);
   }
 }

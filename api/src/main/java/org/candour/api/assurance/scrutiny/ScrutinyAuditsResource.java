@@ -1,6 +1,5 @@
 package org.candour.api.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -28,8 +27,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for a scrutineer's audits in one partnership. */
 @Path("partnerships/{partnership}/scrutiny/audits")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ScrutinyAuditsResource extends AbstractResource {
 
   static final int MAX_BODY_BYTES = 512 * 1024;
@@ -39,10 +36,7 @@ public class ScrutinyAuditsResource extends AbstractResource {
 
   @GET
   public WorkspaceResponse list() {
-    return audits()
-        .workspace(user())
-        .map(WorkspaceResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return WorkspaceResponse.of(found(audits().workspace(user())));
   }
 
   @POST
@@ -81,20 +75,15 @@ public class ScrutinyAuditsResource extends AbstractResource {
   @GET
   @Path("{reference}/worksheets/{place}")
   public WorksheetResponse worksheet(@PathParam("place") int position) {
-    return audits()
-        .worksheet(user(), reference, position)
-        .map(WorksheetResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return WorksheetResponse.of(found(audits().worksheet(user(), reference, position)));
   }
 
   @GET
   @Path("{reference}/worksheets/{place}/files/{file}")
   @Produces(MediaType.WILDCARD)
   public Response file(@PathParam("place") int position, @PathParam("file") String file) {
-    return audits()
-        .file(user(), reference, position, file, attachments)
-        .map(DownloadResponses::file)
-        .orElseThrow(ProblemException::notFound);
+    return DownloadResponses.file(
+        found(audits().file(user(), reference, position, file, attachments)));
   }
 
   @GET
@@ -114,8 +103,7 @@ public class ScrutinyAuditsResource extends AbstractResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response word() {
-    return DownloadResponses.word(
-        audits().paper(user(), reference).orElseThrow(ProblemException::notFound));
+    return DownloadResponses.word(found(audits().paper(user(), reference)));
   }
 
   @GET
@@ -123,12 +111,11 @@ public class ScrutinyAuditsResource extends AbstractResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response pdf() {
-    return DownloadResponses.pdf(
-        audits().paper(user(), reference).orElseThrow(ProblemException::notFound));
+    return DownloadResponses.pdf(found(audits().paper(user(), reference)));
   }
 
   private ScrutinyAuditView audit() {
-    return audits().view(user(), reference).orElseThrow(ProblemException::notFound);
+    return found(audits().view(user(), reference));
   }
 
   private ScrutinyAuditService audits() {

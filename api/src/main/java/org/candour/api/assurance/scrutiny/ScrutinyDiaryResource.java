@@ -1,11 +1,9 @@
 package org.candour.api.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
@@ -19,8 +17,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for changing the caller's scrutiny diary, which is read with their audits. */
 @Path("partnerships/{partnership}/scrutiny/diary")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ScrutinyDiaryResource extends AbstractResource {
 
   @Inject ScrutinyAuditService scrutinyAuditService;

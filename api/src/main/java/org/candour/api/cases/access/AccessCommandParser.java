@@ -2,41 +2,37 @@ package org.candour.api.cases.access;
 
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AccessRequestCommand;
 import org.candour.domain.journal.AccessEvent.AnswerAgreed;
-import org.candour.domain.tenancy.PersonId;
 
 /** Parses requests for case access commands. The {@code do} field selects the command. */
 public final class AccessCommandParser {
   private static final Map<String, Function<JsonRequest, AccessCommand>> PARSERS =
-      new TreeMap<>(
-          Map.of(
-              "agree-access",
-              AccessCommandParser::agree,
-              "give-access",
-              json -> new AccessCommand.GiveAccess(json.person("person"), json.day("until")),
-              "refuse-access",
-              json -> new AccessCommand.RefuseAccess(json.person("person"), reason(json)),
-              "end-access",
-              json -> new AccessCommand.EndAccess(json.person("person"), reason(json)),
-              "take-part",
-              json ->
-                  new AccessCommand.TakePart(
-                      json.person("person"), json.text("agency"), json.flag("contact")),
-              "end-part",
-              json -> new AccessCommand.EndPart(json.person("person"), json.text("agency")),
-              "declare-conflict",
-              json -> new AccessCommand.DeclareConflict(json.person("person"), reason(json)),
-              "end-conflict",
-              json -> new AccessCommand.EndConflict(json.person("person"), reason(json)),
-              "declare",
-              json ->
-                  new AccessCommand.Declare(json.person("person"), json.texts("declarations"))));
+      Map.of(
+          "agree-access",
+          AccessCommandParser::agree,
+          "give-access",
+          json -> new AccessCommand.GiveAccess(json.person("person"), json.day("until")),
+          "refuse-access",
+          json -> new AccessCommand.RefuseAccess(json.person("person"), reason(json)),
+          "end-access",
+          json -> new AccessCommand.EndAccess(json.person("person"), reason(json)),
+          "take-part",
+          json ->
+              new AccessCommand.TakePart(
+                  json.person("person"), json.text("agency"), json.flag("contact")),
+          "end-part",
+          json -> new AccessCommand.EndPart(json.person("person"), json.text("agency")),
+          "declare-conflict",
+          json -> new AccessCommand.DeclareConflict(json.person("person"), reason(json)),
+          "end-conflict",
+          json -> new AccessCommand.EndConflict(json.person("person"), reason(json)),
+          "declare",
+          json -> new AccessCommand.Declare(json.person("person"), json.texts("declarations")));
 
   private static final Map<String, AnswerAgreed.Reply> ACTS =
       WireCodes.all(AnswerAgreed.Reply.class);
@@ -55,7 +51,7 @@ public final class AccessCommandParser {
 
   /** Parses the command. Validation errors are collected in the form. */
   public static AccessCommand read(JsonRequest json) {
-    return json.oneOf("do", PARSERS, AccessCommandParser::placeholder).apply(json);
+    return json.command(PARSERS).apply(json);
   }
 
   private static AccessCommand agree(JsonRequest json) {
@@ -64,11 +60,6 @@ public final class AccessCommandParser {
         json.oneOf("answer", ACTS, AnswerAgreed.Reply.REFUSE),
         json.optionalDay("until"),
         reason(json));
-  }
-
-  private static AccessCommand placeholder(JsonRequest json) {
-    json.ignoreUnknownFields();
-    return new AccessCommand.EndAccess(new PersonId("nobody"), "");
   }
 
   private static String reason(JsonRequest json) {

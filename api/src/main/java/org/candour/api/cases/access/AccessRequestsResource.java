@@ -1,11 +1,9 @@
 package org.candour.api.cases.access;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
@@ -23,8 +21,6 @@ import org.candour.http.MaxBodySize;
  * exists.
  */
 @Path("partnerships/{partnership}/access-requests")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class AccessRequestsResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 64 * 1024;
   private static final String ACKNOWLEDGEMENT =

@@ -1,15 +1,11 @@
 package org.candour.api.cases.access;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.records.audittrail.AuditTrailService;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * callers get 404.
  */
 @Path("partnerships/{partnership}/cases/{reference}/readings")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CaseAccessLogResource extends AbstractResource {
   @Inject AuditTrailService auditTrailService;
 
@@ -27,9 +21,6 @@ public class CaseAccessLogResource extends AbstractResource {
   @GET
   public AccessLogResponse read(@QueryParam("page") @Nullable String page) {
     int number = QueryParams.page(page);
-    return auditTrailService
-        .accessLog(user(), reference, number)
-        .map(AccessLogResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return AccessLogResponse.of(found(auditTrailService.accessLog(user(), reference, number)));
   }
 }

@@ -1,19 +1,16 @@
 package org.candour.api.cases.access;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -22,8 +19,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for viewing and changing who has access to a case. */
 @Path("partnerships/{partnership}/cases/{reference}/access")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CaseAccessResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 64 * 1024;
 
@@ -36,10 +31,7 @@ public class CaseAccessResource extends AbstractResource {
   @GET
   public CaseAccessResponse read() {
     TenantUser user = caller().user();
-    return accessService
-        .view(user, reference)
-        .map(CaseAccessResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return CaseAccessResponse.of(found(accessService.view(user, reference)));
   }
 
   /** Executes the access command selected by {@code do}. The response contains no case content. */

@@ -13,7 +13,7 @@ public record CaseAccessResponse(
     String reference,
     String title,
     List<Reader> readers,
-    List<Request> requests,
+    List<AccessView.Waiting> requests,
     List<Excluded> excluded,
     boolean answers,
     boolean declares,
@@ -51,10 +51,6 @@ public record CaseAccessResponse(
       List<String> grounds,
       Optional<LocalDate> until) {}
 
-  /** A pending access request. */
-  public record Request(
-      String person, String name, String capacity, Optional<String> reason, EventTime asked) {}
-
   /** A user excluded by a conflict of interest. */
   public record Excluded(String person, String name, EventTime since) {}
 
@@ -74,9 +70,7 @@ public record CaseAccessResponse(
                             .toList(),
                         r.onRequest()))
             .toList(),
-        view.waiting().stream()
-            .map(w -> new Request(w.person(), w.name(), w.capacity(), w.reason(), w.asked()))
-            .toList(),
+        view.waiting(),
         view.excluded().stream().map(e -> new Excluded(e.person(), e.name(), e.since())).toList(),
         view.answers(),
         view.declares(),

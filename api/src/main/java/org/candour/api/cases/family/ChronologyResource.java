@@ -1,6 +1,5 @@
 package org.candour.api.cases.family;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -14,11 +13,9 @@ import org.candour.http.Heavy;
 
 /** REST endpoint for the merged chronology of a case. */
 @Path("partnerships/{partnership}/cases/{reference}/chronology")
-@RequestScoped
 public class ChronologyResource extends AbstractResource {
 
   @GET
-  @Produces(MediaType.APPLICATION_JSON)
   public ChronologyResponse read() {
     return ChronologyResponse.of(openCase(ReadKind.PAPER));
   }
@@ -26,6 +23,7 @@ public class ChronologyResource extends AbstractResource {
   @GET
   @Path("word")
   @Heavy
+  @Produces(MediaType.WILDCARD)
   public Response word() {
     return DownloadResponses.word(ChronologyDocuments.of(openCase(ReadKind.PAPER)).paper());
   }
@@ -33,6 +31,7 @@ public class ChronologyResource extends AbstractResource {
   @GET
   @Path("excel")
   @Heavy
+  @Produces(MediaType.WILDCARD)
   public Response excel() {
     return DownloadResponses.workbook(ChronologyDocuments.of(openCase(ReadKind.PAPER)).workbook());
   }

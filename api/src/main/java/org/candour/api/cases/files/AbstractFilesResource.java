@@ -57,10 +57,7 @@ public abstract class AbstractFilesResource extends AbstractResource {
   @Path("{file}")
   @Produces(MediaType.WILDCARD)
   public Response download(@PathParam("file") String file) {
-    return attachments
-        .open(user(), target(), file)
-        .map(DownloadResponses::file)
-        .orElseThrow(ProblemException::notFound);
+    return DownloadResponses.file(found(attachments.open(user(), target(), file)));
   }
 
   Response upload(

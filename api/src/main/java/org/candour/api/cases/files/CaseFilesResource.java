@@ -1,10 +1,8 @@
 package org.candour.api.cases.files;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
@@ -21,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for files attached to a case or its steps. */
 @Path("partnerships/{partnership}/cases/{reference}/files")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CaseFilesResource extends AbstractFilesResource {
 
   @Override

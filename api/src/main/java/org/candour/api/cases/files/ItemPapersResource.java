@@ -1,11 +1,9 @@
 package org.candour.api.cases.files;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
@@ -20,14 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for the papers of an item of ordinary business. */
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business/{businessItem}/papers")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ItemPapersResource extends AbstractFilesResource {
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @PathParam("businessItem")
   String item = "";

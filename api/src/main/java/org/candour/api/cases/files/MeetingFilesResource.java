@@ -1,11 +1,8 @@
 package org.candour.api.cases.files;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
@@ -19,14 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for files attached to a meeting. */
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/files")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class MeetingFilesResource extends AbstractFilesResource {
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @Override
   AttachmentTarget target() {

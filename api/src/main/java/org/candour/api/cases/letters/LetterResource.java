@@ -1,12 +1,13 @@
 package org.candour.api.cases.letters;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
@@ -17,7 +18,6 @@ import org.candour.http.Heavy;
 
 /** REST endpoint that generates a letter about a review as a Word document or PDF. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/letters/{letter}")
-@RequestScoped
 public class LetterResource extends AbstractResource {
   @Inject LetterService letterService;
 
@@ -26,8 +26,8 @@ public class LetterResource extends AbstractResource {
    */
   @GET
   @Heavy
+  @Produces(MediaType.WILDCARD)
   public Response letter(
-      @PathParam("review") String review,
       @PathParam("letter") String letter,
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("referral") @DefaultValue("") String referral,

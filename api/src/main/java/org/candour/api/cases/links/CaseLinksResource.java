@@ -1,13 +1,10 @@
 package org.candour.api.cases.links;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
@@ -23,15 +20,12 @@ import org.candour.domain.journal.CaseLinkEvent;
 
 /** REST endpoint for the links between a case and related cases. */
 @Path("partnerships/{partnership}/cases/{reference}/links")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CaseLinksResource extends AbstractResource {
   @Inject CaseLinkService caseLinkService;
 
   @GET
   public CaseLinksResponse list() {
-    return CaseLinksResponse.of(
-        caseLinkService.view(caller().user(), reference).orElseThrow(NotFoundException::new));
+    return CaseLinksResponse.of(found(caseLinkService.view(caller().user(), reference)));
   }
 
   @POST

@@ -1,6 +1,5 @@
 package org.candour.api.cases.matters;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -14,7 +13,6 @@ import java.util.Map;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.application.cases.matters.MatterRegister;
 import org.candour.application.cases.matters.MatterService;
@@ -30,21 +28,18 @@ import org.candour.http.RateLimited;
 
 /** REST endpoint for registers of matters. An open matter is read and changed as a case is. */
 @Path("partnerships/{partnership}/matters")
-@RequestScoped
 public class MattersResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
   @Inject MatterService matterService;
 
   @GET
-  @Produces(MediaType.APPLICATION_JSON)
   public RegistersResponse list() {
     return RegistersResponse.of(matterService.registers(caller().user()));
   }
 
   @GET
   @Path("{register}")
-  @Produces(MediaType.APPLICATION_JSON)
   public RegisterResponse get(@PathParam("register") String type) {
     return RegisterResponse.of(register(type));
   }
@@ -52,6 +47,7 @@ public class MattersResource extends AbstractResource {
   @GET
   @Path("{register}/spreadsheet")
   @RateLimited(RateLimit.EXPORT)
+  @Produces(MediaType.WILDCARD)
   public Response spreadsheet(@PathParam("register") String type) {
     return DownloadResponses.workbook(register(type).spreadsheet());
   }
@@ -59,14 +55,11 @@ public class MattersResource extends AbstractResource {
   @POST
   @Path("{register}")
   @Consumes(MediaType.APPLICATION_JSON)
-  @Produces(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.REFERRAL)
   public Response open(@PathParam("register") String type, JsonRequest json) {
     Caller caller = caller();
-    if (caller.framework().pathway(type).filter(ReviewType::isMatter).isEmpty()) {
-      throw ProblemException.notFound();
-    }
+    require(caller.framework().pathway(type).filter(ReviewType::isMatter).isPresent());
     Map<String, Value> answers =
         FrameworkAnswerParsers.questions(caller.framework()).parseAll(json, "answers");
     CommandOptions options = commandOptions().parse(json);
@@ -78,6 +71,6 @@ public class MattersResource extends AbstractResource {
   }
 
   private MatterRegister register(String type) {
-    return matterService.register(user(), type).orElseThrow(ProblemException::notFound);
+    return found(matterService.register(user(), type));
   }
 }

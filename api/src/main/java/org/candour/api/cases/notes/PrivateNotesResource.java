@@ -1,27 +1,22 @@
 package org.candour.api.cases.notes;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.UUID;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.domain.form.TextInput;
 import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the caller's notes and tasks on a case, which no other user can read. */
 @Path("partnerships/{partnership}/cases/{reference}/notes")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PrivateNotesResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
@@ -30,10 +25,7 @@ public class PrivateNotesResource extends AbstractResource {
   /** Lists open tasks, soonest first, followed by notes, newest first. */
   @GET
   public PrivateNotesResponse read() {
-    return noteService
-        .list(user(), reference)
-        .map(PrivateNotesResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PrivateNotesResponse.of(found(noteService.list(user(), reference)));
   }
 
   /** Creates or replaces a note by ID. Empty text deletes it. */
@@ -54,9 +46,14 @@ public class PrivateNotesResource extends AbstractResource {
           "text", "is too long.", "Use at most " + NoteService.MAX_LENGTH + " characters.");
     }
     json.validate();
-    return noteService
-        .save(user(), reference, note.orElseGet(() -> UUID.randomUUID().toString()), text, by, done)
-        .map(PrivateNotesResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PrivateNotesResponse.of(
+        found(
+            noteService.save(
+                user(),
+                reference,
+                note.orElseGet(() -> UUID.randomUUID().toString()),
+                text,
+                by,
+                done)));
   }
 }

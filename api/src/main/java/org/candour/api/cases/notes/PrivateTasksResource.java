@@ -1,18 +1,13 @@
 package org.candour.api.cases.notes;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.application.cases.notes.NoteService;
 
 /** REST endpoint for the caller's private tasks across all cases. */
 @Path("partnerships/{partnership}/tasks")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PrivateTasksResource extends AbstractResource {
   @Inject NoteService noteService;
 

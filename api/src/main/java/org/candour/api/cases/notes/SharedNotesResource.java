@@ -1,12 +1,10 @@
 package org.candour.api.cases.notes;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
@@ -22,8 +20,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the notes that the full readers of a case share. */
 @Path("partnerships/{partnership}/cases/{reference}/shared-notes")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class SharedNotesResource extends AbstractResource {
 
   private static final int MAX_BODY_BYTES = 128 * 1024;

@@ -1,10 +1,7 @@
 package org.candour.api.cases.referral;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +13,6 @@ import org.candour.domain.pathway.ReviewType;
 
 /** REST endpoint for the referrals that a case holds. */
 @Path("partnerships/{partnership}/cases/{reference}/referrals")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CaseReferralsResource extends AbstractResource {
   /** A case's referrals, in the order they joined it. */
   public record Listed(List<Item> referrals) implements JsonResponse {}

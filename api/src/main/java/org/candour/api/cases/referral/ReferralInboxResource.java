@@ -1,6 +1,5 @@
 package org.candour.api.cases.referral;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
@@ -37,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for the referrals sent through the public form, and for its switch. */
 @Path("partnerships/{partnership}/public-referrals")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReferralInboxResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
@@ -89,10 +86,8 @@ public class ReferralInboxResource extends AbstractResource {
                 () ->
                     InvalidRequestException.of(
                         "show", "“show” must be waiting, accepted, declined, due or held."));
-    return inbox
-        .list(user(), filter, QueryParams.page(page))
-        .map(PublicReferralResponse.Listed::of)
-        .orElseThrow(ProblemException::notFound);
+    return PublicReferralResponse.Listed.of(
+        found(inbox.list(user(), filter, QueryParams.page(page))));
   }
 
   @POST
@@ -127,10 +122,7 @@ public class ReferralInboxResource extends AbstractResource {
   @GET
   @Path("{referral}")
   public PublicReferralResponse read(@PathParam("referral") String referral) {
-    return inbox
-        .view(user(), referral)
-        .map(PublicReferralResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PublicReferralResponse.of(found(inbox.view(user(), referral)));
   }
 
   @POST

@@ -1,18 +1,13 @@
 package org.candour.api.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.application.cases.returns.ReturnService;
 
 /** REST endpoint showing when each agency was last emailed about a request in a case. */
 @Path("partnerships/{partnership}/cases/{reference}/agency-mails")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class AgencyMailsResource extends AbstractResource {
   @Inject ReturnService returnService;
 

@@ -1,12 +1,9 @@
 package org.candour.api.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
@@ -26,8 +23,6 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint that imports entries into the chronology of a draft return. */
 @Path(
     "partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/chronology/import")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ChronologyImportResource extends AbstractResource {
   @Inject ReturnService returnService;
 
@@ -35,11 +30,7 @@ public class ChronologyImportResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response run(
-      @PathParam("review") String review,
-      @PathParam("step") String step,
-      @PathParam("agency") String agency,
-      JsonRequest json) {
+  public Response run(JsonRequest json) {
     TenantUser user = user();
     TableImport importer =
         returnService

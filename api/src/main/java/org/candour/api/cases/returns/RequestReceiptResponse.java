@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.people.PeopleResponse;
-import org.candour.api.people.organisations.OrganisationResponse;
 import org.candour.application.cases.returns.RequestReceipt;
+import org.candour.application.people.organisations.OrganisationContact;
 
 /**
  * What a request or a chase did.
@@ -31,7 +31,7 @@ public record RequestReceiptResponse(
       List<String> emailed,
       List<String> invited,
       Optional<String> mailbox,
-      List<OrganisationResponse.ContactResponse> contacts,
+      List<OrganisationContact> contacts,
       boolean inviteeNeedsAccess) {}
 
   /** An invitation link for the caller to pass on to the named person. */
@@ -68,7 +68,6 @@ public record RequestReceiptResponse(
         Stream.concat(
                 delivery.respondents().people().stream(),
                 delivery.respondents().invitees().stream())
-            .map(OrganisationResponse.ContactResponse::of)
             .toList(),
         delivery.inviteeNeedsAccess());
   }

@@ -1,12 +1,9 @@
 package org.candour.api.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
@@ -29,23 +26,12 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for changes to one agency's request, by the agency or the business unit. */
 @Path(
     "partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/changes")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReturnChangesResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 128 * 1024;
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
   @Inject ReturnChangeService returnChangeService;
   @Inject EmailAvailability email;
-
-  @PathParam("review")
-  String review = "";
-
-  @PathParam("step")
-  String step = "";
-
-  @PathParam("agency")
-  String agency = "";
 
   /** The values of {@code do}. */
   enum Action {

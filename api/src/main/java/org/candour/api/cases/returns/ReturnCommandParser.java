@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.view.FrameworkAnswerParsers;
@@ -18,13 +17,12 @@ public final class ReturnCommandParser {
   private record ReturnTarget(ReturnLocator at, Framework framework) {}
 
   private static final Map<String, BiFunction<JsonRequest, ReturnTarget, ReturnCommand>> PARSERS =
-      new TreeMap<>(
-          Map.of(
-              "save-return", ReturnCommandParser::save,
-              "send-return", ReturnCommandParser::send,
-              "ask-for-word", ReturnCommandParser::requestApproval,
-              "hand-back-return", ReturnCommandParser::handBack,
-              "take-back-return", (json, returnTarget) -> withdraw(returnTarget)));
+      Map.of(
+          "save-return", ReturnCommandParser::save,
+          "send-return", ReturnCommandParser::send,
+          "ask-for-word", ReturnCommandParser::requestApproval,
+          "hand-back-return", ReturnCommandParser::handBack,
+          "take-back-return", (json, returnTarget) -> withdraw(returnTarget));
 
   private ReturnCommandParser() {}
 
@@ -35,13 +33,7 @@ public final class ReturnCommandParser {
 
   /** Parses the command. Validation errors are collected in the form. */
   static ReturnCommand read(JsonRequest json, ReturnLocator locator, Framework framework) {
-    return json.oneOf("do", PARSERS, ReturnCommandParser::placeholder)
-        .apply(json, new ReturnTarget(locator, framework));
-  }
-
-  private static ReturnCommand placeholder(JsonRequest json, ReturnTarget returnTarget) {
-    json.ignoreUnknownFields();
-    return withdraw(returnTarget);
+    return json.command(PARSERS).apply(json, new ReturnTarget(locator, framework));
   }
 
   private static ReturnCommand withdraw(ReturnTarget returnTarget) {

@@ -1,12 +1,9 @@
 package org.candour.api.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.HashMap;
@@ -33,20 +30,12 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint by which the business unit requests and chases the returns of one step. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/requests")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReturnRequestsResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
   @Inject ReturnRequestService returnRequestService;
   @Inject EmailAvailability email;
-
-  @PathParam("review")
-  String review = "";
-
-  @PathParam("step")
-  String step = "";
 
   /** The values of {@code do}. */
   enum Action {

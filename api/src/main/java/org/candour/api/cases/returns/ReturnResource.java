@@ -1,13 +1,10 @@
 package org.candour.api.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
@@ -15,7 +12,6 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
@@ -26,22 +22,11 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for an agency's return in one step, available to that agency's staff. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReturnResource extends AbstractResource {
   /** Body size limit in bytes. A chronology may have thousands of entries. */
   private static final int MAX_BODY_BYTES = 4 * 1024 * 1024;
 
   @Inject ReturnService returnService;
-
-  @PathParam("review")
-  String review = "";
-
-  @PathParam("step")
-  String step = "";
-
-  @PathParam("agency")
-  String agency = "";
 
   /** Returns the current draft or submitted return. */
   @GET
@@ -72,8 +57,6 @@ public class ReturnResource extends AbstractResource {
   }
 
   private ReturnView requireReturn(TenantUser user) {
-    return returnService
-        .view(user, new ReturnLocator(reference, review, step, agency))
-        .orElseThrow(ProblemException::notFound);
+    return found(returnService.view(user, new ReturnLocator(reference, review, step, agency)));
   }
 }

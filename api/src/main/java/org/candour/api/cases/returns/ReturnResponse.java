@@ -30,19 +30,16 @@ public record ReturnResponse(
     String name,
     String agency,
     String agencyName,
-    List<AnswerResponse> answers,
+    List<Option> answers,
     List<QuestionResponse> asks,
     List<String> readers,
     Optional<String> words,
     List<SavedResponse> saved,
     Optional<SentResponse> sent,
     boolean agreedFirst,
-    List<ColleagueResponse> colleagues,
+    List<ReturnView.Colleague> colleagues,
     Optional<ApprovalRequestResponse> word)
     implements JsonResponse {
-
-  /** A colleague who can be asked to approve the return. */
-  public record ColleagueResponse(String person, String name) {}
 
   /**
    * An approval request.
@@ -57,9 +54,6 @@ public record ReturnResponse(
       boolean theirs,
       Optional<String> answer,
       Optional<String> handedBack) {}
-
-  /** A possible answer. */
-  public record AnswerResponse(String id, String label) {}
 
   /**
    * A saved draft answer.
@@ -102,9 +96,7 @@ public record ReturnResponse(
                     new SentResponse(
                         sent.sequence(), sent.by(), sent.when(), sent.answer(), sent.read())),
         view.duty().agreedFirst(),
-        view.colleagues().stream()
-            .map(colleague -> new ColleagueResponse(colleague.person().value(), colleague.name()))
-            .toList(),
+        view.colleagues(),
         view.approval()
             .map(
                 approval ->
@@ -117,7 +109,7 @@ public record ReturnResponse(
                         approval.handedBack())));
   }
 
-  private static AnswerResponse of(Option answer) {
-    return new AnswerResponse(answer.id(), answer.label());
+  private static Option of(Option answer) {
+    return answer;
   }
 }

@@ -1,12 +1,10 @@
 package org.candour.api.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
@@ -18,7 +16,6 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.returns.ReturnLocator;
@@ -34,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 /** REST endpoint for a return that comes as a file, from its agency or the business unit. */
 @Path(
     "partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/upload")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReturnUploadResource extends AbstractResource {
   /** Above any configured file size limit, so that the refusal can state that limit. */
   private static final int MAX_FILE_BYTES = 1024 * 1024 * 1024;
@@ -44,15 +39,6 @@ public class ReturnUploadResource extends AbstractResource {
   private static final int MAX_TOKEN_LENGTH = 2000;
 
   @Inject ReturnUploadService uploads;
-
-  @PathParam("review")
-  String review = "";
-
-  @PathParam("step")
-  String step = "";
-
-  @PathParam("agency")
-  String agency = "";
 
   @GET
   @Path("form")
@@ -102,8 +88,6 @@ public class ReturnUploadResource extends AbstractResource {
   }
 
   private ReturnView open() {
-    return uploads
-        .view(user(), new ReturnLocator(reference, review, step, agency))
-        .orElseThrow(ProblemException::notFound);
+    return found(uploads.view(user(), new ReturnLocator(reference, review, step, agency)));
   }
 }

@@ -1,11 +1,9 @@
 package org.candour.api.cases.underway;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
@@ -16,7 +14,6 @@ import org.candour.api.cases.CaseResponse;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.application.cases.underway.UnderWayService;
 import org.candour.application.common.command.AddReviewUnderWay;
@@ -32,8 +29,6 @@ import org.candour.http.RateLimited;
 
 /** REST endpoint for adding a review that began outside the service. */
 @Path("partnerships/{partnership}/under-way")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class UnderWayResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
@@ -55,10 +50,7 @@ public class UnderWayResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public UnderWayPreviewResponse preview(JsonRequest json) {
-    return underWayService
-        .preview(user(), command(json))
-        .map(UnderWayPreviewResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return UnderWayPreviewResponse.of(found(underWayService.preview(user(), command(json))));
   }
 
   private AddReviewUnderWay command(JsonRequest json) {

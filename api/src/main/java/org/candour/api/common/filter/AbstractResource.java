@@ -1,13 +1,17 @@
 package org.candour.api.common.filter;
 
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.problem.Problems;
 import org.candour.application.cases.CaseService;
@@ -28,24 +32,45 @@ import org.jspecify.annotations.Nullable;
  * The context of an API request: who asks, and about which partnership and case. The token
  * identifies a person and grants nothing; their permissions come from their appointments.
  */
+@RequestScoped
+@Produces(MediaType.APPLICATION_JSON)
 public abstract class AbstractResource {
-  /** The partnership in the URL; empty if it names none. */
+  // The ids in the URL. Each is empty if the path has no such parameter.
   @PathParam("partnership")
   @DefaultValue("")
   protected String partnership = "";
 
-  /** The reference of the case in the URL; empty if it names none. */
   @PathParam("reference")
   @DefaultValue("")
   protected String reference = "";
+
+  @PathParam("review")
+  @DefaultValue("")
+  protected String review = "";
+
+  @PathParam("step")
+  @DefaultValue("")
+  protected String step = "";
+
+  @PathParam("agency")
+  @DefaultValue("")
+  protected String agency = "";
+
+  @PathParam("body")
+  @DefaultValue("")
+  protected String body = "";
+
+  @PathParam("meeting")
+  @DefaultValue("")
+  protected String meeting = "";
 
   @Context
   @SuppressWarnings("NullAway.Init")
   private HttpHeaders headers;
 
   @Inject private JsonWebToken token;
-  @Inject private PartnershipService partnerships;
-  @Inject private CaseService cases;
+  @Inject protected PartnershipService partnershipService;
+  @Inject protected CaseService caseService;
   @Inject private SandboxService sandboxes;
   @Inject private InstantSource serviceClock;
 
@@ -58,12 +83,12 @@ public abstract class AbstractResource {
         .enter(tenant, account())
         .flatMap(SandboxState::plays)
         .map(persona -> new TenantUser(tenant, persona))
-        .orElseGet(() -> partnerships.signedIn(tenant, account()));
+        .orElseGet(() -> partnershipService.signedIn(tenant, account()));
   }
 
   /** Returns the user's roles in the partnership, or responds 404 if they have none. */
   protected Caller caller() {
-    return partnerships.caller(user()).orElseThrow(ProblemException::notFound);
+    return partnershipService.caller(user()).orElseThrow(ProblemException::notFound);
   }
 
   /** Returns the authenticated account, which {@link #user} resolves to a person. */
@@ -79,7 +104,7 @@ public abstract class AbstractResource {
 
   /** Opens the case for a request that reads more than the case itself. */
   protected CaseView openCase(ReadKind kind) {
-    return cases.view(user(), reference, kind).orElseThrow(ProblemException::notFound);
+    return caseService.view(user(), reference, kind).orElseThrow(ProblemException::notFound);
   }
 
   /** Reads a command's options from this request. */
@@ -104,6 +129,11 @@ public abstract class AbstractResource {
     if (!allowed) {
       throw ProblemException.notFound();
     }
+  }
+
+  /** Returns what a service found, or responds 404. */
+  protected static <T> T found(Optional<T> result) {
+    return result.orElseThrow(ProblemException::notFound);
   }
 
   protected Instant now() {

@@ -16,22 +16,19 @@ public record ImportResponse(
     int rowsRead,
     List<String> headings,
     List<TakenRow> taken,
-    List<RowMessage> leftOut,
-    List<RowMessage> guesses,
+    List<ImportPreview.RowMessage> leftOut,
+    List<ImportPreview.RowMessage> guesses,
     List<String> notes,
     List<String> problems,
     List<SheetResponse> sheets,
     List<ValueResponse> values,
     List<TargetResponse> targets,
-    List<OptionResponse> options,
+    List<ImportOption> options,
     List<PeopleResponse.InvitationLinkResponse> links)
     implements JsonResponse {
 
   /** A row that is imported, with one cell for each heading. */
   public record TakenRow(String sheet, int row, List<String> cells) {}
-
-  /** A sentence about one row. */
-  public record RowMessage(String sheet, int row, String message) {}
 
   /** How a sheet is read. */
   public record SheetResponse(
@@ -55,10 +52,7 @@ public record ImportResponse(
 
   /** A column that can be imported into. */
   public record TargetResponse(
-      String id, String label, boolean required, List<OptionResponse> values) {}
-
-  /** An option of the import, or a value of a column. */
-  public record OptionResponse(String id, String label) {}
+      String id, String label, boolean required, List<ImportOption> values) {}
 
   public static ImportResponse of(ImportResult result) {
     ImportPreview<?> preview = result.preview();
@@ -73,8 +67,8 @@ public record ImportResponse(
         preview.taken().stream()
             .map(row -> new TakenRow(row.sheet(), row.row(), row.cells()))
             .toList(),
-        messages(preview.leftOut()),
-        messages(preview.guesses()),
+        preview.leftOut(),
+        preview.guesses(),
         Stream.concat(
                 preview.notes().stream(),
                 preview.leaverSigns().stream().map(sign -> "Check for leavers: " + sign))
@@ -95,9 +89,9 @@ public record ImportResponse(
             .map(
                 column ->
                     new TargetResponse(
-                        column.id(), column.label(), column.required(), options(column.values())))
+                        column.id(), column.label(), column.required(), column.values()))
             .toList(),
-        options(offered),
+        offered,
         result.links().stream().map(PeopleResponse.InvitationLinkResponse::of).toList());
   }
 
@@ -130,16 +124,6 @@ public record ImportResponse(
                         column.letter(), column.heading(), column.hidden(), given(column.target())))
             .toList(),
         sheet.notes());
-  }
-
-  private static List<RowMessage> messages(List<ImportPreview.RowMessage> messages) {
-    return messages.stream()
-        .map(row -> new RowMessage(row.sheet(), row.row(), row.message()))
-        .toList();
-  }
-
-  private static List<OptionResponse> options(List<ImportOption> options) {
-    return options.stream().map(option -> new OptionResponse(option.id(), option.label())).toList();
   }
 
   private static Optional<String> given(String id) {

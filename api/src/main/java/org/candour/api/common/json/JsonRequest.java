@@ -280,11 +280,12 @@ public final class JsonRequest {
   }
 
   /**
-   * Suppresses errors for unread fields. Used when the request type is unknown, so the other fields
-   * cannot be validated.
+   * Reads {@code do} and returns the parser of the command that it names. If it names none, this
+   * throws at once, because the other fields cannot be validated.
    */
-  public void ignoreUnknownFields() {
-    sent.fieldNames().forEachRemaining(readFields::add);
+  public <T> T command(Map<String, T> parsers) {
+    text("do");
+    return optionalOneOf("do", new TreeMap<>(parsers)).orElseThrow(this::toException);
   }
 
   /** Finishes reading, and throws if any field was invalid or unknown. */

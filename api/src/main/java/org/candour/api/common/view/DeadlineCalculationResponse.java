@@ -7,6 +7,7 @@ import org.candour.api.common.json.RewordedText;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OfficeDaysCount;
+import org.candour.domain.time.SkippedDay;
 
 /**
  * How a deadline was calculated, as text and as structured data.
@@ -23,13 +24,10 @@ public record DeadlineCalculationResponse(
     RewordedText limit,
     LocalDate day,
     Instant tooLateFrom,
-    List<Skipped> skipped,
+    List<SkippedDay> skipped,
     boolean provisional,
     boolean assumed,
     Calendar calendar) {
-
-  /** A weekday that was not counted. */
-  public record Skipped(LocalDate day, String why) {}
 
   /** The calendar used for the calculation. */
   public record Calendar(String name, int version) {}
@@ -41,7 +39,7 @@ public record DeadlineCalculationResponse(
         new RewordedText(counted.limit().displayText(), OfficeDaysCount.bareWords(counted.limit())),
         counted.day(),
         counted.tooLateFrom(),
-        counted.skipped().stream().map(s -> new Skipped(s.day(), s.why())).toList(),
+        counted.skipped(),
         counted.provisional(),
         counted.assumed(),
         new Calendar(counted.calendar().name(), counted.calendar().version()));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.candour.domain.criteria.Finding;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
@@ -32,7 +33,7 @@ public record JournalEntryResponse(
     int calendar,
     boolean effective,
     List<MarkResponse> marks,
-    Map<String, FindingResponse> criteria,
+    Map<String, Finding> criteria,
     Map<String, Object> what,
     Optional<String> previous,
     Optional<String> hash) {
@@ -63,16 +64,10 @@ public record JournalEntryResponse(
         entry.verdict().marks().stream()
             .map(m -> new MarkResponse(m.kind(), m.rule(), m.says()))
             .toList(),
-        criteria(entry),
+        new TreeMap<>(entry.verdict().criteria()),
         parts(entry.event()),
         previous,
         hash);
-  }
-
-  private static Map<String, FindingResponse> criteria(JournalEntry entry) {
-    Map<String, FindingResponse> criteria = new TreeMap<>();
-    entry.verdict().criteria().forEach((rule, f) -> criteria.put(rule, FindingResponse.of(f)));
-    return criteria;
   }
 
   /**

@@ -1,20 +1,16 @@
 package org.candour.api.meetings.business;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
@@ -25,8 +21,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the ordinary business of a meeting. */
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class BusinessResource extends AbstractResource {
 
   private static final OutcomeResponses<BusinessView> RESPONSES =
@@ -37,12 +31,6 @@ public class BusinessResource extends AbstractResource {
 
   @Inject BusinessService businessService;
   @Inject PublicationService publications;
-
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @GET
   public Response get() {
@@ -66,6 +54,6 @@ public class BusinessResource extends AbstractResource {
   }
 
   private BusinessView open() {
-    return businessService.view(user(), body, meeting).orElseThrow(ProblemException::notFound);
+    return found(businessService.view(user(), body, meeting));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.meetings.QuorumResponse;
 import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.meetings.business.ItemContent;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.journal.BusinessEvent.ItemClosed;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
@@ -50,7 +51,7 @@ public record BusinessResponse(
       List<MotionResponse> motions,
       Optional<OutcomeResponse> outcome,
       List<ActionResponse> actions,
-      List<ItemContentResponse> content) {}
+      List<ItemContent> content) {}
 
   /** A voter. The ballot is absent in the list of those who may vote. */
   public record VoterResponse(String person, String seat, Optional<Ballot> ballot) {}
@@ -138,7 +139,7 @@ public record BusinessResponse(
                         action.owner(),
                         action.by()))
             .toList(),
-        ItemContentResponse.all(shown.content()));
+        shown.content());
   }
 
   private static MotionResponse motion(BusinessView.Motion motion) {

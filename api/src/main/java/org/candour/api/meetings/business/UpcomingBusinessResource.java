@@ -1,13 +1,10 @@
 package org.candour.api.meetings.business;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.LinkedHashMap;
@@ -18,25 +15,20 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.business.BusinessService;
+import org.candour.application.meetings.business.ItemContent;
 import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.domain.time.EventTime;
 import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the items that a body has yet to take. */
 @Path("partnerships/{partnership}/bodies/{body}/business")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class UpcomingBusinessResource extends AbstractResource {
 
   @Inject BusinessService businessService;
-
-  @PathParam("body")
-  String body = "";
 
   @GET
   public UpcomingResponse list() {
@@ -57,7 +49,7 @@ public class UpcomingBusinessResource extends AbstractResource {
   }
 
   private UpcomingBusiness open() {
-    return businessService.upcoming(user(), body).orElseThrow(ProblemException::notFound);
+    return found(businessService.upcoming(user(), body));
   }
 
   /** The items, and the names of the body's kinds of business by id. */
@@ -77,7 +69,7 @@ public class UpcomingBusinessResource extends AbstractResource {
                           line.reference(),
                           line.meeting(),
                           line.startsAt(),
-                          ItemContentResponse.all(line.content())))
+                          line.content()))
               .toList(),
           kinds);
     }
@@ -89,5 +81,5 @@ public class UpcomingBusinessResource extends AbstractResource {
       Optional<String> reference,
       Optional<String> meeting,
       Optional<EventTime> startsAt,
-      List<ItemContentResponse> content) {}
+      List<ItemContent> content) {}
 }

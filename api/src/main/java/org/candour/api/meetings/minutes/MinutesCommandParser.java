@@ -2,7 +2,6 @@ package org.candour.api.meetings.minutes;
 
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.MinutesCommand;
@@ -10,21 +9,20 @@ import org.candour.application.common.command.MinutesCommand;
 /** Parses requests for minutes commands. The {@code do} field selects the command. */
 public final class MinutesCommandParser {
   private static final Map<String, Function<JsonRequest, MinutesCommand>> PARSERS =
-      new TreeMap<>(
-          Map.of(
-              "write-minutes",
-                  json ->
-                      new MinutesCommand.WriteMinutes(
-                          json.text("part"),
-                          json.optionalNarrative("text").orElse(""),
-                          json.text("seen")),
-              "send-minutes", json -> new MinutesCommand.SendMinutes(json.optionalPerson("chair")),
-              "confirm-minutes",
-                  json -> new MinutesCommand.AnswerMinutes(json.sequenceNumber("place"), true, ""),
-              "return-minutes",
-                  json ->
-                      new MinutesCommand.AnswerMinutes(
-                          json.sequenceNumber("place"), false, json.narrative("reason"))));
+      Map.of(
+          "write-minutes",
+              json ->
+                  new MinutesCommand.WriteMinutes(
+                      json.text("part"),
+                      json.optionalNarrative("text").orElse(""),
+                      json.text("seen")),
+          "send-minutes", json -> new MinutesCommand.SendMinutes(json.optionalPerson("chair")),
+          "confirm-minutes",
+              json -> new MinutesCommand.AnswerMinutes(json.sequenceNumber("place"), true, ""),
+          "return-minutes",
+              json ->
+                  new MinutesCommand.AnswerMinutes(
+                      json.sequenceNumber("place"), false, json.narrative("reason")));
 
   private MinutesCommandParser() {}
 
@@ -35,11 +33,6 @@ public final class MinutesCommandParser {
 
   /** Parses the command. Validation errors are collected in the form. */
   static MinutesCommand read(JsonRequest json) {
-    return json.oneOf("do", PARSERS, MinutesCommandParser::placeholder).apply(json);
-  }
-
-  private static MinutesCommand placeholder(JsonRequest json) {
-    json.ignoreUnknownFields();
-    return new MinutesCommand.AnswerMinutes(0, false, "");
+    return json.command(PARSERS).apply(json);
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.api.meetings.minutes;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.api.meetings.minutes.MinutesResponse.WaitingMinutes;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
@@ -28,8 +26,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for meeting minutes. */
 @Path("partnerships/{partnership}")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class MinutesResource extends AbstractResource {
   private static final String MEETING = "bodies/{body}/meetings/{meeting}/minutes";
 
@@ -51,7 +47,7 @@ public class MinutesResource extends AbstractResource {
   /** Returns the latest version available to the caller. */
   @GET
   @Path(MEETING)
-  public Response newest(@PathParam("body") String body, @PathParam("meeting") String meeting) {
+  public Response newest() {
     return RESPONSES.ok(view(body, meeting, Optional.empty())).build();
   }
 
@@ -60,8 +56,7 @@ public class MinutesResource extends AbstractResource {
   @Path(MEETING + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response write(
-      @PathParam("body") String body, @PathParam("meeting") String meeting, JsonRequest json) {
+  public Response write(JsonRequest json) {
     TenantUser user = user();
     view(body, meeting, Optional.empty());
     MinutesCommand command = MinutesCommandParser.read(json);
@@ -73,10 +68,7 @@ public class MinutesResource extends AbstractResource {
   /** Returns the given version. */
   @GET
   @Path(MEETING + "/versions/{version}")
-  public Response version(
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
-      @PathParam("version") int version) {
+  public Response version(@PathParam("version") int version) {
     return RESPONSES.ok(view(body, meeting, Optional.of(version))).build();
   }
 
@@ -85,10 +77,7 @@ public class MinutesResource extends AbstractResource {
   @Path(MEETING + "/versions/{version}/pdf")
   @Produces(MediaType.WILDCARD)
   @Heavy
-  public Response pdf(
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
-      @PathParam("version") int version) {
+  public Response pdf(@PathParam("version") int version) {
     return DownloadResponses.pdf(MinutesPaper.of(view(body, meeting, Optional.of(version))));
   }
 
@@ -97,16 +86,11 @@ public class MinutesResource extends AbstractResource {
   @Path(MEETING + "/versions/{version}/word")
   @Produces(MediaType.WILDCARD)
   @Heavy
-  public Response word(
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
-      @PathParam("version") int version) {
+  public Response word(@PathParam("version") int version) {
     return DownloadResponses.word(MinutesPaper.of(view(body, meeting, Optional.of(version))));
   }
 
   private MinutesView view(String body, String meeting, Optional<Integer> version) {
-    return minutesService
-        .view(user(), body, meeting, version)
-        .orElseThrow(ProblemException::notFound);
+    return found(minutesService.view(user(), body, meeting, version));
   }
 }

@@ -14,7 +14,6 @@ import jakarta.ws.rs.core.UriInfo;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.http.DownloadResponses;
@@ -30,10 +29,7 @@ public abstract class AbstractPacksResource extends AbstractResource {
   @GET
   @Heavy
   public PacksResponse list() {
-    return packs
-        .list(user(), target())
-        .map(PacksResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PacksResponse.of(found(packs.list(user(), target())));
   }
 
   /** Creates the pack, rebuilds one that has not been sent, or adds late papers. */
@@ -51,10 +47,7 @@ public abstract class AbstractPacksResource extends AbstractResource {
   @Path("{number}")
   @Heavy
   public PackResponse get(@PathParam("number") int number) {
-    return packs
-        .view(user(), target(), number)
-        .map(PackResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PackResponse.of(found(packs.view(user(), target(), number)));
   }
 
   /** Saves the caller's private note on a part of the pack. */
@@ -72,10 +65,7 @@ public abstract class AbstractPacksResource extends AbstractResource {
   @Path("{number}/pdf")
   @Heavy
   public PackResponse requestPdf(@PathParam("number") int number) {
-    return packs
-        .requestPdf(user(), target(), number)
-        .map(PackResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PackResponse.of(found(packs.requestPdf(user(), target(), number)));
   }
 
   /** Downloads the PDF once it has been generated. */
@@ -83,9 +73,6 @@ public abstract class AbstractPacksResource extends AbstractResource {
   @Path("{number}/pdf")
   @Produces(MediaType.WILDCARD)
   public Response downloadPdf(@PathParam("number") int number) {
-    return packs
-        .open(user(), target(), number)
-        .map(DownloadResponses::pack)
-        .orElseThrow(ProblemException::notFound);
+    return DownloadResponses.pack(found(packs.open(user(), target(), number)));
   }
 }

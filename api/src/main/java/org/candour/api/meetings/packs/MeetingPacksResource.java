@@ -1,18 +1,14 @@
 package org.candour.api.meetings.packs;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PackCommand;
@@ -23,14 +19,7 @@ import org.candour.http.Heavy;
 
 /** REST endpoint for a meeting's packs. */
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class MeetingPacksResource extends AbstractPacksResource {
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @Inject EmailAvailability email;
 
@@ -64,7 +53,7 @@ public class MeetingPacksResource extends AbstractPacksResource {
   }
 
   private PackDispatch requireDispatch() {
-    return packs.dispatch(user(), target()).orElseThrow(ProblemException::notFound);
+    return found(packs.dispatch(user(), target()));
   }
 
   private PackDispatchResponse response(PackDispatch dispatch) {

@@ -32,11 +32,7 @@ public record PackResponse(
     implements JsonResponse {
 
   /** A group of lines on the front sheet. */
-  public record FrontSectionResponse(Optional<String> heading, List<FrontLineResponse> lines)
-      implements JsonResponse {}
-
-  /** A line on the front sheet. */
-  public record FrontLineResponse(String label, String text, boolean warning)
+  public record FrontSectionResponse(Optional<String> heading, List<FrontSection.Line> lines)
       implements JsonResponse {}
 
   /** The progress of PDF generation. */
@@ -103,11 +99,7 @@ public record PackResponse(
   }
 
   private static FrontSectionResponse section(FrontSection section) {
-    return new FrontSectionResponse(
-        nonEmpty(section.heading()),
-        section.lines().stream()
-            .map(line -> new FrontLineResponse(line.label(), line.text(), line.warning()))
-            .toList());
+    return new FrontSectionResponse(nonEmpty(section.heading()), section.lines());
   }
 
   private static PackPartResponse part(PackView.Part part) {

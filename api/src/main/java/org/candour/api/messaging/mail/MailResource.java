@@ -1,18 +1,15 @@
 package org.candour.api.messaging.mail;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MailCommand;
 import org.candour.application.messaging.mail.MailService;
@@ -22,15 +19,13 @@ import org.candour.application.messaging.mail.MailService;
  * options in the body.
  */
 @Path("partnerships/{partnership}/mail")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class MailResource extends AbstractResource {
   @Inject MailService mailService;
 
   /** Returns the caller's preferences and, for the business unit, the undelivered emails. */
   @GET
   public MailResponse show() {
-    return mailService.view(user()).map(MailResponse::of).orElseThrow(ProblemException::notFound);
+    return MailResponse.of(found(mailService.view(user())));
   }
 
   /** Chooses between a daily digest and individual emails. */

@@ -14,11 +14,11 @@ import org.candour.application.messaging.mail.MailView;
  * @param unreached people with a current appointment but no email address
  */
 public record MailResponse(
-    Optional<String> address, boolean daily, List<NotSent> notSent, List<Unreached> unreached)
+    Optional<String> address,
+    boolean daily,
+    List<NotSent> notSent,
+    List<MailView.Unreached> unreached)
     implements JsonResponse {
-
-  /** A person who cannot be notified by email. */
-  public record Unreached(String person, String name) {}
 
   /**
    * An undelivered email.
@@ -51,8 +51,6 @@ public record MailResponse(
         view.address(),
         view.daily(),
         view.notSent().stream().map(NotSent::of).toList(),
-        view.unreached().stream()
-            .map(unreached -> new Unreached(unreached.person().value(), unreached.name()))
-            .toList());
+        view.unreached());
   }
 }

@@ -1,27 +1,22 @@
 package org.candour.api.messaging.webhooks;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.WebhookCommand;
 import org.candour.application.messaging.webhooks.WebhookService;
 
 /** REST endpoint with which the business unit manages webhooks ({@code /callbacks}). */
 @Path("partnerships/{partnership}/callbacks")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class WebhooksResource extends AbstractResource {
   /** Maximum length of a webhook URL, which exceeds that of ordinary text fields. */
   private static final int MAX_URL_LENGTH = 2_000;
@@ -31,7 +26,7 @@ public class WebhooksResource extends AbstractResource {
   /** Lists the webhooks and failed deliveries. */
   @GET
   public WebhooksResponse list() {
-    return webhooks.view(user()).map(WebhooksResponse::of).orElseThrow(ProblemException::notFound);
+    return WebhooksResponse.of(found(webhooks.view(user())));
   }
 
   /** Registers a webhook. */

@@ -1,13 +1,11 @@
 package org.candour.api.people.admin;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
@@ -31,8 +29,6 @@ import org.candour.http.PublicUrl;
  * REST endpoint for opening and closing partnerships. Responds 404 to callers other than operators.
  */
 @Path("operator/partnerships")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class OperatorResource extends AbstractResource {
   @Inject OperatorAccessService operating;
 
@@ -86,7 +82,7 @@ public class OperatorResource extends AbstractResource {
   }
 
   private TenantAdminService adminService() {
-    return operating.adminServiceFor(account()).orElseThrow(ProblemException::notFound);
+    return found(operating.adminServiceFor(account()));
   }
 
   private static PartnershipId id(String opened) {

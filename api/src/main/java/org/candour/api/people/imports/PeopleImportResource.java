@@ -1,11 +1,9 @@
 package org.candour.api.people.imports;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
@@ -13,7 +11,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.imports.ImportRequest;
 import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.imports.TableImport;
 import org.candour.application.messaging.mail.EmailAvailability;
@@ -23,8 +20,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint that imports people and their roles. */
 @Path("partnerships/{partnership}/people/import")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PeopleImportResource extends AbstractResource {
   @Inject PeopleService peopleService;
   @Inject EmailAvailability email;
@@ -34,8 +29,7 @@ public class PeopleImportResource extends AbstractResource {
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
   public Response run(JsonRequest json) {
-    TableImport importer =
-        peopleService.importer(user(), !email.hasServer()).orElseThrow(ProblemException::notFound);
+    TableImport importer = found(peopleService.importer(user(), !email.hasServer()));
     return OutcomeResponses.okWithoutETag(
         ImportRequest.read(json, commandOptions().strictness()).run(importer), ImportResponse::of);
   }

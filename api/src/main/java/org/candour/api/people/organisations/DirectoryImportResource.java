@@ -1,11 +1,9 @@
 package org.candour.api.people.organisations;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
@@ -13,7 +11,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.imports.ImportRequest;
 import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.imports.TableImport;
@@ -24,8 +21,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint that imports organisations and their contacts. */
 @Path("partnerships/{partnership}/organisations/import")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class DirectoryImportResource extends AbstractResource {
   @Inject OrganisationService organisationService;
   @Inject EmailAvailability email;
@@ -37,8 +32,7 @@ public class DirectoryImportResource extends AbstractResource {
   public Response run(JsonRequest json) {
     TenantUser user = user();
     boolean handOver = !email.hasServer();
-    TableImport importer =
-        organisationService.importer(user, handOver).orElseThrow(ProblemException::notFound);
+    TableImport importer = found(organisationService.importer(user, handOver));
     return OutcomeResponses.okWithoutETag(
         ImportRequest.read(json, commandOptions().strictness()).run(importer), ImportResponse::of);
   }

@@ -26,30 +26,13 @@ public record OrganisationResponse(
     Optional<String> mailbox,
     Optional<String> telephone,
     boolean archived,
-    List<ContactResponse> contacts,
+    List<OrganisationContact> contacts,
     Optional<ReferrerResponse> referrer,
     Optional<PeopleResponse.InvitationLinkResponse> link)
     implements JsonResponse {
 
   /** The unconfirmed details of the person who referred for it. */
   public record ReferrerResponse(String name, String address, String telephone) {}
-
-  /** A person with a current role at an agency or organisation. */
-  public record ContactResponse(
-      String person,
-      String name,
-      Optional<String> address,
-      Optional<String> telephone,
-      boolean invited) {
-    public static ContactResponse of(OrganisationContact contact) {
-      return new ContactResponse(
-          contact.person().value(),
-          contact.name(),
-          contact.address(),
-          contact.telephone(),
-          contact.invited());
-    }
-  }
 
   static OrganisationResponse of(
       Organisation organisation,
@@ -65,7 +48,7 @@ public record OrganisationResponse(
         organisation.mailbox(),
         organisation.telephone(),
         organisation.archived(),
-        view.contactsOf(organisation.id()).stream().map(ContactResponse::of).toList(),
+        view.contactsOf(organisation.id()),
         Optional.ofNullable(referrers.get(organisation.id()))
             .map(
                 given ->

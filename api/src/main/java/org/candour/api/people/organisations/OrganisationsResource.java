@@ -1,12 +1,10 @@
 package org.candour.api.people.organisations;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -19,7 +17,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationCommand;
@@ -32,8 +29,6 @@ import org.candour.domain.body.Organisation;
 
 /** REST endpoint for a partnership's directory of named organisations. */
 @Path("partnerships/{partnership}/organisations")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class OrganisationsResource extends AbstractResource {
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
@@ -104,6 +99,6 @@ public class OrganisationsResource extends AbstractResource {
   }
 
   private DirectoryView open() {
-    return organisationService.view(user()).orElseThrow(ProblemException::notFound);
+    return found(organisationService.view(user()));
   }
 }

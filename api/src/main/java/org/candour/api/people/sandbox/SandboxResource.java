@@ -1,12 +1,10 @@
 package org.candour.api.people.sandbox;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -34,8 +32,6 @@ import org.candour.http.RateLimited;
  * inside the sandbox uses the normal endpoints with the sandbox's ID.
  */
 @Path("partnerships/{partnership}/sandbox")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class SandboxResource extends AbstractResource {
   private static final int WEEK = 7;
 
@@ -64,9 +60,7 @@ public class SandboxResource extends AbstractResource {
   @POST
   @Path("closing")
   public Closed close() {
-    if (!sandboxing.close(caller())) {
-      throw ProblemException.notFound();
-    }
+    require(sandboxing.close(caller()));
     return new Closed(true);
   }
 

@@ -1,20 +1,17 @@
 package org.candour.api.policy.calendar;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CalendarCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.policy.calendar.ClosureService;
@@ -27,8 +24,6 @@ import org.candour.http.RateLimited;
  * accept no command options in the body.
  */
 @Path("partnerships/{partnership}/closure-days")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ClosuresResource extends AbstractResource {
   private static final int NARRATIVES = 64 * 1024;
 
@@ -37,10 +32,7 @@ public class ClosuresResource extends AbstractResource {
   /** Lists closures and upcoming bank holidays. */
   @GET
   public ClosuresResponse list() {
-    return closureService
-        .view(user())
-        .map(ClosuresResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return ClosuresResponse.of(found(closureService.view(user())));
   }
 
   /** Closes a day or a period. */
@@ -70,10 +62,7 @@ public class ClosuresResource extends AbstractResource {
   @Path("{place}/preview")
   @RateLimited(RateLimit.COMPARISON)
   public ClosureImpactResponse previewExisting(@PathParam("place") long sequence) {
-    return closureService
-        .forecastImpact(user(), sequence)
-        .map(ClosureImpactResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return ClosureImpactResponse.of(found(closureService.forecastImpact(user(), sequence)));
   }
 
   /** Withdraws a closure. */

@@ -1,6 +1,5 @@
 package org.candour.api.records.audittrail;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -10,7 +9,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -21,7 +19,6 @@ import org.candour.http.RateLimited;
  */
 @Path("partnerships/{partnership}/cases")
 @Produces("application/zip")
-@RequestScoped
 public class ExportResource extends AbstractResource {
   @Inject CaseExportService exports;
 
@@ -38,14 +35,12 @@ public class ExportResource extends AbstractResource {
   @Path("{reference}/decisions/{place}/proof")
   @RateLimited(RateLimit.EXPORT)
   public Response proof(@PathParam("place") String place) {
-    if (!place.matches("[1-9][0-9]{0,8}")) {
-      throw ProblemException.notFound();
-    }
+    require(place.matches("[1-9][0-9]{0,8}"));
     return file(exports.ofDecision(caller().user(), reference, Long.parseLong(place)));
   }
 
   private static Response file(Optional<CaseExportService.Download> file) {
-    CaseExportService.Download export = file.orElseThrow(ProblemException::notFound);
+    CaseExportService.Download export = found(file);
     return Response.ok(export.content().array())
         .header(
             HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + export.plainName() + "\"")

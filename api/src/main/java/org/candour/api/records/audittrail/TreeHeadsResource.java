@@ -1,12 +1,9 @@
 package org.candour.api.records.audittrail;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
@@ -21,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * Heads contain only hashes and counts, no case data.
  */
 @Path("partnerships/{partnership}/heads")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class TreeHeadsResource extends AbstractResource {
   @Inject TreeHeadSigner heads;
 

@@ -1,19 +1,16 @@
 package org.candour.api.records.disclosure;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DisclosureCommand;
 import org.candour.application.common.disclosure.ReferredTextService;
@@ -21,8 +18,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the business unit's list of shared text that may identify a person. */
 @Path("partnerships/{partnership}/text-to-check")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReferredTextResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
@@ -33,10 +28,7 @@ public class ReferredTextResource extends AbstractResource {
 
   @GET
   public ReferredTextsResponse list() {
-    return referredTextService
-        .list(user())
-        .map(ReferredTextsResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return ReferredTextsResponse.of(found(referredTextService.list(user())));
   }
 
   @POST

@@ -4,8 +4,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.view.MatchResponse;
 import org.candour.application.common.disclosure.ReferredText;
+import org.candour.application.common.identifiers.IdentifierMatch;
 
 /** The shared texts that the caller has to check. */
 public record ReferredTextsResponse(List<Row> texts) implements JsonResponse {
@@ -26,7 +26,7 @@ public record ReferredTextsResponse(List<Row> texts) implements JsonResponse {
       Optional<String> matchedCase,
       Optional<String> matchedReferral,
       Optional<String> fileName,
-      List<MatchResponse> matches,
+      List<IdentifierMatch> matches,
       boolean withheld) {
     static Row of(ReferredText text) {
       Optional<String> matched = Optional.of(text.matched().reference());
@@ -43,7 +43,7 @@ public record ReferredTextsResponse(List<Row> texts) implements JsonResponse {
           isReferral ? Optional.empty() : matched,
           isReferral ? matched : Optional.empty(),
           text.file(),
-          text.matches().stream().map(MatchResponse::of).toList(),
+          text.matches(),
           text.withheld());
     }
   }

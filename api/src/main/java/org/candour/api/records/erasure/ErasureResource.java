@@ -1,14 +1,11 @@
 package org.candour.api.records.erasure;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -20,7 +17,6 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.TenantUser;
@@ -31,8 +27,6 @@ import org.candour.http.MaxBodySize;
 
 /** Lists, previews and erases stored data. For the business unit only. */
 @Path("partnerships/{partnership}/erasure")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ErasureResource extends AbstractResource {
   private static final String CASE = "cases/{reference}";
   private static final String MEETING = "bodies/{body}/meetings/{meeting}";
@@ -56,10 +50,7 @@ public class ErasureResource extends AbstractResource {
 
   @GET
   @Path(MEETING)
-  public StoredDataResponse listMeeting(
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting,
-      @QueryParam("items") @DefaultValue("") String items) {
+  public StoredDataResponse listMeeting(@QueryParam("items") @DefaultValue("") String items) {
     return list(new ErasureScope.Meeting(body, meeting), items);
   }
 
@@ -67,8 +58,7 @@ public class ErasureResource extends AbstractResource {
   @Path(MEETING)
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(LARGEST_BODY)
-  public Response eraseInMeeting(
-      @PathParam("body") String body, @PathParam("meeting") String meeting, JsonRequest json) {
+  public Response eraseInMeeting(JsonRequest json) {
     return erase(new ErasureScope.Meeting(body, meeting), json);
   }
 
@@ -86,7 +76,7 @@ public class ErasureResource extends AbstractResource {
 
   private StoredDataResponse list(ErasureScope scope, String items) {
     TenantUser user = user();
-    StoredData data = erasureService.list(user, scope).orElseThrow(ProblemException::notFound);
+    StoredData data = found(erasureService.list(user, scope));
     if (items.isBlank()) {
       return StoredDataResponse.of(data, Optional.empty());
     }

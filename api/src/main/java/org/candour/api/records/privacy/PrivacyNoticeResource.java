@@ -1,18 +1,15 @@
 package org.candour.api.records.privacy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.SavePrivacyNotice;
 import org.candour.application.common.command.TenantUser;
@@ -20,17 +17,12 @@ import org.candour.application.records.privacy.PrivacyNoticeService;
 
 /** REST endpoint for the details that a partnership adds to its privacy notice. */
 @Path("partnerships/{partnership}/privacy-notice")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PrivacyNoticeResource extends AbstractResource {
   @Inject PrivacyNoticeService notices;
 
   @GET
   public PrivacyNoticeResponse read() {
-    return notices
-        .find(user())
-        .map(PrivacyNoticeResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PrivacyNoticeResponse.of(found(notices.find(user())));
   }
 
   @POST

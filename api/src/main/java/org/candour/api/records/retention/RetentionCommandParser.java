@@ -1,7 +1,6 @@
 package org.candour.api.records.retention;
 
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.RetentionCommand;
@@ -12,27 +11,20 @@ import org.candour.application.common.command.RetentionCommand;
  */
 public final class RetentionCommandParser {
   private static final Map<String, Function<JsonRequest, RetentionCommand>> PARSERS =
-      new TreeMap<>(
-          Map.of(
-              "place-hold", json -> new RetentionCommand.PlaceHold(json.narrative("reason")),
-              "lift-hold", json -> new RetentionCommand.LiftHold(json.narrative("reason")),
-              "erase-record", RetentionCommandParser::erase));
+      Map.of(
+          "place-hold", json -> new RetentionCommand.PlaceHold(json.narrative("reason")),
+          "lift-hold", json -> new RetentionCommand.LiftHold(json.narrative("reason")),
+          "erase-record", RetentionCommandParser::erase);
 
   private RetentionCommandParser() {}
 
   /** Parses the command. Validation errors are collected in the form. */
   public static RetentionCommand read(JsonRequest json) {
-    return json.oneOf("do", PARSERS, RetentionCommandParser::placeholder).apply(json);
+    return json.command(PARSERS).apply(json);
   }
 
   private static RetentionCommand erase(JsonRequest json) {
     json.oneOf("confirm", Map.of("cannot be undone", true), true);
     return new RetentionCommand.EraseRecord();
-  }
-
-  /** Returns a placeholder when {@code do} is invalid, so that only that error is reported. */
-  private static RetentionCommand placeholder(JsonRequest json) {
-    json.ignoreUnknownFields();
-    return new RetentionCommand.PlaceHold("");
   }
 }

@@ -1,13 +1,10 @@
 package org.candour.api.records.retention;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -27,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint with which the business unit manages record retention. */
 @Path("partnerships/{partnership}/retention")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class RetentionResource extends AbstractResource {
   private static final String CASE = "cases/{reference}";
   private static final String MEETING = "bodies/{body}/meetings/{meeting}";
@@ -71,8 +66,7 @@ public class RetentionResource extends AbstractResource {
   /** Returns a meeting's retention status. */
   @GET
   @Path(MEETING)
-  public RetentionResponse ofMeeting(
-      @PathParam("body") String body, @PathParam("meeting") String meeting) {
+  public RetentionResponse ofMeeting() {
     return view(new RetainedRecordId.Meeting(body, meeting));
   }
 
@@ -81,8 +75,7 @@ public class RetentionResource extends AbstractResource {
   @Path(MEETING + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response onMeeting(
-      @PathParam("body") String body, @PathParam("meeting") String meeting, JsonRequest json) {
+  public Response onMeeting(JsonRequest json) {
     return act(new RetainedRecordId.Meeting(body, meeting), json);
   }
 
@@ -106,14 +99,11 @@ public class RetentionResource extends AbstractResource {
   }
 
   private static RetainedRecordId person(@Nullable String id) {
-    return RetainedRecordId.Person.parse(id).orElseThrow(ProblemException::notFound);
+    return found(RetainedRecordId.Person.parse(id));
   }
 
   private RetentionResponse view(RetainedRecordId recordId) {
-    return retentionService
-        .view(user(), recordId)
-        .map(RetentionResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return RetentionResponse.of(found(retentionService.view(user(), recordId)));
   }
 
   private Response act(RetainedRecordId recordId, JsonRequest json) {

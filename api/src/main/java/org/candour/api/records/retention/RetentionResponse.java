@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ReasonResponse;
 import org.candour.api.common.problem.RuleResponse;
-import org.candour.api.records.erasure.StoredDataResponse;
+import org.candour.application.records.erasure.ErasureImpact;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.records.retention.RetentionView;
 
@@ -21,7 +21,7 @@ public record RetentionResponse(
     Optional<String> holdReason,
     int answers,
     int files,
-    Optional<StoredDataResponse.ImpactResponse> impact,
+    Optional<ErasureImpact> impact,
     List<ReasonResponse> against)
     implements JsonResponse {
 
@@ -91,7 +91,7 @@ public record RetentionResponse(
         view.hold().map(RetentionView.Hold::reason),
         view.answers(),
         view.files(),
-        view.impact().map(StoredDataResponse.ImpactResponse::of),
+        view.impact(),
         ReasonResponse.all(view.against()));
   }
 }

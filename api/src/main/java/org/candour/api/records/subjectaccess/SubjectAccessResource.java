@@ -1,6 +1,5 @@
 package org.candour.api.records.subjectaccess;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -19,7 +18,6 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.subjectaccess.Bundle;
@@ -37,7 +35,6 @@ import org.candour.http.RateLimited;
 /** Subject access requests, for the business unit. All are POSTs, to keep names out of URLs. */
 @Path("partnerships/{partnership}/subject-access")
 @Consumes(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class SubjectAccessResource extends AbstractResource {
   @Inject SubjectAccessService subjectAccessService;
   @Inject AttachmentService attachments;
@@ -56,21 +53,16 @@ public class SubjectAccessResource extends AbstractResource {
   /** One page of the records that mention a person. */
   @POST
   @Path("search")
-  @Produces(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
   public PersonSearchResponse search(JsonRequest json) {
     TenantUser user = businessUnit();
     int page = json.optionalNumber("page").orElse(1);
-    return subjectAccessService
-        .search(user, query(json), page)
-        .map(PersonSearchResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PersonSearchResponse.of(found(subjectAccessService.search(user, query(json), page)));
   }
 
   /** What a selection would put in a bundle. */
   @POST
   @Path("preview")
-  @Produces(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
   public PreviewResponse preview(JsonRequest json) {
     BundlePreview preview = checkedPreview(businessUnit(), selection(json), json);
@@ -120,8 +112,7 @@ public class SubjectAccessResource extends AbstractResource {
 
   /** Refuses a choice of a person or an item that the records do not have. */
   private BundlePreview checkedPreview(TenantUser user, Selection selection, JsonRequest json) {
-    BundlePreview preview =
-        subjectAccessService.preview(user, selection).orElseThrow(ProblemException::notFound);
+    BundlePreview preview = found(subjectAccessService.preview(user, selection));
     if (!preview.people().stream()
         .allMatch(people -> people.requester().map(people::accepts).orElse(true))) {
       json.addError(
@@ -143,14 +134,12 @@ public class SubjectAccessResource extends AbstractResource {
   }
 
   private static Response download(Optional<Bundle> bundle) {
-    return bundle.map(DownloadResponses::bundle).orElseThrow(ProblemException::notFound);
+    return DownloadResponses.bundle(found(bundle));
   }
 
   private TenantUser businessUnit() {
     TenantUser user = caller().user();
-    if (!subjectAccessService.isAllowed(user)) {
-      throw ProblemException.notFound();
-    }
+    require(subjectAccessService.isAllowed(user));
     return user;
   }
 

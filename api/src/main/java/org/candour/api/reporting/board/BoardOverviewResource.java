@@ -1,6 +1,5 @@
 package org.candour.api.reporting.board;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -30,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for the partnership overview, its board paper and the review log. */
 @Path("partnerships/{partnership}/overview")
-@RequestScoped
 public class BoardOverviewResource extends AbstractResource {
 
   @Inject BoardOverviewService boardOverviewService;
@@ -38,19 +36,14 @@ public class BoardOverviewResource extends AbstractResource {
 
   @GET
   @Path("late")
-  @Produces(MediaType.APPLICATION_JSON)
   public LateListResponse late() {
-    return LateListResponse.of(
-        lateListService.list(user()).orElseThrow(ProblemException::notFound));
+    return LateListResponse.of(found(lateListService.list(user())));
   }
 
   @GET
-  @Produces(MediaType.APPLICATION_JSON)
   public BoardOverviewResponse read(@QueryParam("year") @Nullable String year) {
     return BoardOverviewResponse.of(
-        boardOverviewService
-            .view(user(), Optional.ofNullable(year))
-            .orElseThrow(ProblemException::notFound));
+        found(boardOverviewService.view(user(), Optional.ofNullable(year))));
   }
 
   @GET
@@ -93,7 +86,6 @@ public class BoardOverviewResource extends AbstractResource {
 
   @GET
   @Path("reviews")
-  @Produces(MediaType.APPLICATION_JSON)
   public ReviewLogResponse log(@QueryParam("year") @Nullable String year) {
     return ReviewLogResponse.of(requireLog(year));
   }
@@ -101,14 +93,13 @@ public class BoardOverviewResource extends AbstractResource {
   @GET
   @Path("reviews/spreadsheet")
   @RateLimited(RateLimit.EXPORT)
+  @Produces(MediaType.WILDCARD)
   public Response spreadsheet(@QueryParam("year") @Nullable String year) {
     return DownloadResponses.workbook(requireLog(year).spreadsheet());
   }
 
   private ReviewLog requireLog(@Nullable String year) {
-    return boardOverviewService
-        .log(user(), Optional.ofNullable(year))
-        .orElseThrow(ProblemException::notFound);
+    return found(boardOverviewService.log(user(), Optional.ofNullable(year)));
   }
 
   /** Any purpose gets the safer version, so that a misspelt one discloses nothing. */
@@ -117,8 +108,6 @@ public class BoardOverviewResource extends AbstractResource {
         year == null && ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER))
             ? boardOverviewService.currentYear(user())
             : Optional.ofNullable(year);
-    return boardOverviewService
-        .paper(user(), period, purpose != null)
-        .orElseThrow(ProblemException::notFound);
+    return found(boardOverviewService.paper(user(), period, purpose != null));
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.api.reporting.comparison;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -32,8 +31,6 @@ import org.candour.http.RateLimited;
  * REST endpoint comparing outcomes and timeliness in the partnerships that the caller scrutinises.
  */
 @Path("scrutiny/outcomes")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class OutcomesResource extends AbstractResource {
 
   @Inject ComparisonService comparisonService;
@@ -86,9 +83,7 @@ public class OutcomesResource extends AbstractResource {
   }
 
   private GeneratedPaper paper(String type) {
-    return comparisonService
-        .compare(account(), Comparison.Choice.of(type))
-        .map(Comparison::toPaper)
-        .orElseThrow(ProblemException::notFound);
+    return found(
+        comparisonService.compare(account(), Comparison.Choice.of(type)).map(Comparison::toPaper));
   }
 }

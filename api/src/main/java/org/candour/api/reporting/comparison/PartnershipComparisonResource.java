@@ -1,16 +1,12 @@
 package org.candour.api.reporting.comparison;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import java.time.InstantSource;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
@@ -21,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint comparing statistics across partnerships. */
 @Path("scrutiny")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PartnershipComparisonResource extends AbstractResource {
   @Inject ComparisonService comparisonService;
   @Inject InstantSource clock;
@@ -33,9 +27,7 @@ public class PartnershipComparisonResource extends AbstractResource {
   public PartnershipComparisonResponse compare(
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
     PersonId person = account();
-    if (!comparisonService.isScrutineer(person)) {
-      throw ProblemException.notFound();
-    }
+    require(comparisonService.isScrutineer(person));
     InclusiveDateRange period = ReportingPeriodParser.of(from, to, clock.instant());
     return PartnershipComparisonResponse.of(
         period.from(), period.to(), comparisonService.liveReferrals(person, period));
@@ -49,9 +41,7 @@ public class PartnershipComparisonResource extends AbstractResource {
       @QueryParam("year") @DefaultValue("") String year,
       @QueryParam("years") @DefaultValue("") String years,
       @QueryParam("type") @DefaultValue(Comparison.ALL_TYPES) String type) {
-    return comparisonService
-        .compare(account(), new Comparison.Choice(year, years, type))
-        .map(MeasuresResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return MeasuresResponse.of(
+        found(comparisonService.compare(account(), new Comparison.Choice(year, years, type))));
   }
 }

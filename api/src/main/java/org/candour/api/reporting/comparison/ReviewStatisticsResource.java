@@ -1,15 +1,11 @@
 package org.candour.api.reporting.comparison;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import java.time.InstantSource;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.http.RateLimit;
@@ -18,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for the individual reviews behind a partnership's statistics. */
 @Path("partnerships/{partnership}/scrutiny")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReviewStatisticsResource extends AbstractResource {
   @Inject ComparisonService comparisonService;
   @Inject InstantSource clock;
@@ -33,8 +27,6 @@ public class ReviewStatisticsResource extends AbstractResource {
     return ReviewStatisticsResponse.of(
         period.from(),
         period.to(),
-        comparisonService
-            .liveReferrals(caller().user(), period)
-            .orElseThrow(ProblemException::notFound));
+        found(comparisonService.liveReferrals(caller().user(), period)));
   }
 }

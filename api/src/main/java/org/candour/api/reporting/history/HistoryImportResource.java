@@ -1,12 +1,10 @@
 package org.candour.api.reporting.history;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -15,7 +13,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.imports.ImportRequest;
 import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.imports.TableImport;
@@ -26,8 +23,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint that imports past reviews, findings, recommendations or action plans. */
 @Path("partnerships/{partnership}/history/import/{contents}")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class HistoryImportResource extends AbstractResource {
   @Inject HistoryService historyService;
 
@@ -38,9 +33,7 @@ public class HistoryImportResource extends AbstractResource {
   public Response run(@PathParam("contents") String contents, JsonRequest json) {
     TenantUser user = user();
     TableImport importer =
-        HistoryContents.of(contents)
-            .flatMap(known -> historyService.importer(user, known))
-            .orElseThrow(ProblemException::notFound);
+        found(HistoryContents.of(contents).flatMap(known -> historyService.importer(user, known)));
     Optional<String> matchReason = json.optionalNarrative("matchReason");
     return OutcomeResponses.okWithoutETag(
         ImportRequest.read(json, commandOptions().strictness()).run(importer, matchReason),

@@ -1,6 +1,5 @@
 package org.candour.api.reporting.history;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
@@ -8,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -18,7 +16,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.Outcome;
@@ -29,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint that lists, shows and removes imported history. */
 @Path("partnerships/{partnership}/history")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class HistoryResource extends AbstractResource {
   /** Enough for a narrative reason. */
   private static final int MAX_BODY_BYTES = 128 * 1024;
@@ -44,19 +39,14 @@ public class HistoryResource extends AbstractResource {
     if (!disposal.matches("|due")) {
       throw InvalidRequestException.of("disposal", "“disposal” must be due, or left out.");
     }
-    return historyService
-        .list(user(), disposal.equals("due"), QueryParams.page(page))
-        .map(PastReviewResponse.ListResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PastReviewResponse.ListResponse.of(
+        found(historyService.list(user(), disposal.equals("due"), QueryParams.page(page))));
   }
 
   @GET
   @Path("reviews/{pastReview}")
   public PastReviewResponse read(@PathParam("pastReview") String id) {
-    return historyService
-        .view(user(), id)
-        .map(PastReviewResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PastReviewResponse.of(found(historyService.view(user(), id)));
   }
 
   @POST

@@ -1,7 +1,6 @@
 package org.candour.api.reporting.periodreports;
 
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.PeriodReportCommand;
@@ -12,29 +11,23 @@ import org.candour.application.common.command.PeriodReportCommand;
 public final class PeriodReportCommandParser {
 
   private static final Map<String, Function<JsonRequest, PeriodReportCommand>> PARSERS =
-      new TreeMap<>(
-          Map.of(
-              "write-section",
-              json ->
-                  new PeriodReportCommand.WriteSection(
-                      json.text("section"),
-                      json.optionalReportText("text").orElse(""),
-                      json.optionalSequenceNumber("revision").orElse(0L),
-                      json.declaresMarkdown()),
-              "request-section",
-              json ->
-                  new PeriodReportCommand.RequestSection(
-                      json.text("section"), json.person("author"), json.day("due"))));
+      Map.of(
+          "write-section",
+          json ->
+              new PeriodReportCommand.WriteSection(
+                  json.text("section"),
+                  json.optionalReportText("text").orElse(""),
+                  json.optionalSequenceNumber("revision").orElse(0L),
+                  json.declaresMarkdown()),
+          "request-section",
+          json ->
+              new PeriodReportCommand.RequestSection(
+                  json.text("section"), json.person("author"), json.day("due")));
 
   private PeriodReportCommandParser() {}
 
   /** Parses the command. Validation errors are collected in the request. */
   static PeriodReportCommand read(JsonRequest json) {
-    return json.oneOf("do", PARSERS, PeriodReportCommandParser::placeholder).apply(json);
-  }
-
-  private static PeriodReportCommand placeholder(JsonRequest json) {
-    json.ignoreUnknownFields();
-    return new PeriodReportCommand.WriteSection("", "", 0);
+    return json.command(PARSERS).apply(json);
   }
 }

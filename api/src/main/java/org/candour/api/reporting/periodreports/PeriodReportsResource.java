@@ -1,6 +1,5 @@
 package org.candour.api.reporting.periodreports;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -30,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for annual and highlight reports. One is started by opening its matter. */
 @Path("partnerships/{partnership}/reports")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PeriodReportsResource extends AbstractResource {
 
   private static final String REPORT = "{register}/{period}";
@@ -61,9 +58,7 @@ public class PeriodReportsResource extends AbstractResource {
   public PeriodReportResponse read(
       @PathParam("register") String type, @PathParam("period") String period) {
     return PeriodReportResponse.of(
-        periodReportService
-            .view(user(), new ReportKey(type, period))
-            .orElseThrow(ProblemException::notFound));
+        found(periodReportService.view(user(), new ReportKey(type, period))));
   }
 
   /** Returns a table as the records now stand, with the rows behind each line. */
@@ -127,8 +122,6 @@ public class PeriodReportsResource extends AbstractResource {
   }
 
   private GeneratedPaper paper(String type, String period) {
-    return periodReportService
-        .paper(user(), new ReportKey(type, period))
-        .orElseThrow(ProblemException::notFound);
+    return found(periodReportService.paper(user(), new ReportKey(type, period)));
   }
 }

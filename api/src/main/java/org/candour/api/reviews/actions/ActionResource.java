@@ -1,13 +1,11 @@
 package org.candour.api.reviews.actions;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
@@ -15,7 +13,6 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
@@ -26,8 +23,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for one action, available to its owner and to users with access to its case. */
 @Path("partnerships/{partnership}/cases/{reference}/actions/{action}")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ActionResource extends AbstractResource {
   private static final int NARRATIVE = 128 * 1024;
   private static final Map<String, Progress> PROGRESS = WireCodes.all(Progress.class);
@@ -60,6 +55,6 @@ public class ActionResource extends AbstractResource {
   }
 
   private ActionView requireAction(TenantUser user) {
-    return actionService.view(user, reference, action).orElseThrow(ProblemException::notFound);
+    return found(actionService.view(user, reference, action));
   }
 }

@@ -1,13 +1,10 @@
 package org.candour.api.reviews.actions;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import java.util.Map;
 import java.util.Set;
 import org.candour.api.common.filter.AbstractResource;
@@ -20,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint listing actions across all cases. */
 @Path("partnerships/{partnership}/actions")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ActionsResource extends AbstractResource {
   private static final Map<String, ActionSearchCriteria.ProgressFilter> WHICH =
       WireCodes.all(ActionSearchCriteria.ProgressFilter.class);

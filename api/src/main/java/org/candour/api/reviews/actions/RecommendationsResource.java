@@ -1,16 +1,11 @@
 package org.candour.api.reviews.actions;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
 
 /** REST endpoint that lists a case's recommendations. Changes are commands on the case. */
 @Path("partnerships/{partnership}/cases/{reference}/recommendations")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class RecommendationsResource extends AbstractResource {
 
   @GET

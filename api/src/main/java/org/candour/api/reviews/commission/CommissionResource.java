@@ -1,12 +1,10 @@
 package org.candour.api.reviews.commission;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -16,7 +14,6 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonAnswerParser;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.messaging.mail.EmailAvailability;
@@ -28,8 +25,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the reviewers and costs of a case's reviews. */
 @Path("partnerships/{partnership}/cases/{reference}/commission")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CommissionResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
@@ -62,6 +57,6 @@ public class CommissionResource extends AbstractResource {
   }
 
   private CommissionView view() {
-    return commissionService.view(user(), reference).orElseThrow(ProblemException::notFound);
+    return found(commissionService.view(user(), reference));
   }
 }

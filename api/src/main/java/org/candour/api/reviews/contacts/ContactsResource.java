@@ -1,6 +1,5 @@
 package org.candour.api.reviews.contacts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -22,22 +21,18 @@ import org.candour.http.Heavy;
  * REST endpoint that reads contact with the family and practitioners, and drafts letters to them.
  */
 @Path("partnerships/{partnership}/cases/{reference}/contacts")
-@RequestScoped
 public class ContactsResource extends AbstractResource {
   @Inject ContactService contactService;
 
   @GET
-  @Produces(MediaType.APPLICATION_JSON)
   public ContactsResponse read() {
-    return contactService
-        .view(user(), reference)
-        .map(ContactsResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return ContactsResponse.of(found(contactService.view(user(), reference)));
   }
 
   @GET
   @Heavy
   @Path("{member}/letters/{letter}")
+  @Produces(MediaType.WILDCARD)
   public Response letter(
       @PathParam("member") String member,
       @PathParam("letter") String letter,

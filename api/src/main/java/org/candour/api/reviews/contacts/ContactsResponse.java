@@ -14,6 +14,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.SignificantDate;
 import org.candour.engine.validation.KnownEntry;
 
 /** The people whom a case's reviews contact, with what is owed and promised to them. */
@@ -21,7 +22,7 @@ public record ContactsResponse(
     Optional<PersonId> lead,
     List<ContactResponse> people,
     List<PromiseResponse> promises,
-    List<DateResponse> significantDates)
+    List<SignificantDate> significantDates)
     implements JsonResponse {
 
   /** A family member or practitioner. */
@@ -57,9 +58,6 @@ public record ContactsResponse(
       boolean open,
       Optional<String> note) {}
 
-  /** A birthday or anniversary in the year ahead. */
-  public record DateResponse(LocalDate day, String description) {}
-
   static ContactsResponse of(ContactsView view) {
     return new ContactsResponse(
         view.lead(),
@@ -75,9 +73,7 @@ public record ContactsResponse(
                         promise.isOpen(),
                         promise.outcome().map(Value::displayText)))
             .toList(),
-        view.datesAhead().stream()
-            .map(date -> new DateResponse(date.day(), date.description()))
-            .toList());
+        view.datesAhead());
   }
 
   private static ContactResponse person(ContactsView view, Contact person) {

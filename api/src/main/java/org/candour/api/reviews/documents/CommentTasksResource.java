@@ -1,18 +1,13 @@
 package org.candour.api.reviews.documents;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.application.reviews.documents.DocumentService;
 
 /** REST endpoint for the caller's tasks on drafts. */
 @Path("partnerships/{partnership}/comment-tasks")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CommentTasksResource extends AbstractResource {
   @Inject DocumentService documentService;
 

@@ -1,6 +1,5 @@
 package org.candour.api.reviews.documents;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -10,7 +9,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.reviews.documents.DocumentTemplate;
 import org.candour.http.DownloadResponses;
@@ -18,8 +16,6 @@ import org.candour.http.Heavy;
 
 /** REST endpoint for the blank forms that the policy supplies. */
 @Path("partnerships/{partnership}/document-templates")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class DocumentTemplatesResource extends AbstractResource {
   @Inject DocumentService documentService;
 
@@ -33,9 +29,7 @@ public class DocumentTemplatesResource extends AbstractResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response word(@PathParam("type") String type, @PathParam("form") String form) {
-    return documentService
-        .template(user(), Optional.empty(), type, form)
-        .map(DownloadResponses::word)
-        .orElseThrow(ProblemException::notFound);
+    return DownloadResponses.word(
+        found(documentService.template(user(), Optional.empty(), type, form)));
   }
 }

@@ -1,13 +1,11 @@
 package org.candour.api.reviews.documents;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
@@ -22,15 +20,10 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the documents of a review and the comments on their drafts. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/documents")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReviewDocumentsResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
   @Inject DocumentService documentService;
-
-  @PathParam("review")
-  String review = "";
 
   @GET
   public ReviewDocumentsResponse list() {

@@ -1,35 +1,27 @@
 package org.candour.api.reviews.publication;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reviews.publication.PublicPageService;
 
 /** REST endpoint with which the business unit manages the public page. */
 @Path("partnerships/{partnership}/public-page")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PublicPageResource extends AbstractResource {
   @Inject PublicPageService publicPage;
 
   @GET
   public PublicPageResponse read() {
-    return publicPage
-        .settings(user())
-        .map(PublicPageResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PublicPageResponse.of(found(publicPage.settings(user())));
   }
 
   @POST

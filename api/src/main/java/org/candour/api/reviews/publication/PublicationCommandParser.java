@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.view.FrameworkAnswerParsers;
@@ -16,15 +15,14 @@ import org.candour.domain.framework.Framework;
 public record PublicationCommandParser(
     JsonRequest json, Framework framework, String review, String step) {
   private static final Map<String, Function<PublicationCommandParser, PublicationCommand>> PARSERS =
-      new TreeMap<>(
-          Map.of(
-              "prepare-release", PublicationCommandParser::prepare,
-              "submit-release", PublicationCommandParser::submit,
-              "confirm-release", PublicationCommandParser::confirm,
-              "return-release", PublicationCommandParser::askForChanges,
-              "publish-release", PublicationCommandParser::publish,
-              "withdraw-release", PublicationCommandParser::withdraw,
-              "keep-release", PublicationCommandParser::keep));
+      Map.of(
+          "prepare-release", PublicationCommandParser::prepare,
+          "submit-release", PublicationCommandParser::submit,
+          "confirm-release", PublicationCommandParser::confirm,
+          "return-release", PublicationCommandParser::askForChanges,
+          "publish-release", PublicationCommandParser::publish,
+          "withdraw-release", PublicationCommandParser::withdraw,
+          "keep-release", PublicationCommandParser::keep);
 
   /** Returns the allowed values of {@code do}. */
   public static Set<String> names() {
@@ -33,7 +31,7 @@ public record PublicationCommandParser(
 
   /** Parses the command. Validation errors are collected in the request. */
   public static PublicationCommand read(JsonRequest json, Framework framework) {
-    return json.oneOf("do", PARSERS, PublicationCommandParser::placeholder)
+    return json.command(PARSERS)
         .apply(
             new PublicationCommandParser(json, framework, json.text("review"), json.text("step")));
   }
@@ -88,10 +86,5 @@ public record PublicationCommandParser(
 
   private PublicationCommand keep() {
     return new PublicationCommand.KeepRelease(review, step);
-  }
-
-  private PublicationCommand placeholder() {
-    json.ignoreUnknownFields();
-    return keep();
   }
 }

@@ -1,18 +1,15 @@
 package org.candour.api.reviews.publication;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.request.Caller;
@@ -22,8 +19,6 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for what a case publishes. */
 @Path("partnerships/{partnership}/cases/{reference}/publication")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class PublicationResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
@@ -32,10 +27,7 @@ public class PublicationResource extends AbstractResource {
   @GET
   @Heavy
   public PublicationResponse read() {
-    return publications
-        .view(user(), reference)
-        .map(PublicationResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return PublicationResponse.of(found(publications.view(user(), reference)));
   }
 
   /** Prepares, confirms, publishes or withdraws a release, as selected by {@code do}. */

@@ -4,9 +4,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.view.MatchResponse;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.identifiers.IdentifierKind;
+import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseSearch;
 import org.candour.application.reviews.publication.ReleaseView;
@@ -35,8 +34,8 @@ public record PublicationResponse(
       List<FileResponse> files,
       Optional<ContentResponse> draft,
       List<String> problems,
-      Optional<List<SearchResponse>> search,
-      Optional<List<SoughtResponse>> searchedFor,
+      Optional<List<ReleaseSearch.Part>> search,
+      Optional<List<CaseIdentifiers.Sought>> searchedFor,
       List<CheckerResponse> checkers,
       Optional<String> awaiting,
       Optional<PublicReleaseResponse> published,
@@ -81,14 +80,8 @@ public record PublicationResponse(
                           draft.themes(),
                           draft.otherNames())),
           release.problems().stream().map(Reason::message).toList(),
-          release.search().map(search -> search.parts().stream().map(SearchResponse::of).toList()),
-          release
-              .search()
-              .map(
-                  search ->
-                      search.searchedFor().stream()
-                          .map(sought -> new SoughtResponse(sought.kind(), sought.details()))
-                          .toList()),
+          release.search().map(ReleaseSearch::parts),
+          release.search().map(ReleaseSearch::searchedFor),
           release.checkers().stream()
               .map(
                   person ->
@@ -125,21 +118,6 @@ public record PublicationResponse(
       String editionNote,
       List<String> themes,
       String otherNames) {}
-
-  /** The details of one kind that were searched for. */
-  public record SoughtResponse(IdentifierKind kind, List<String> details) {}
-
-  /** What the search found in one file, or in the public page's text. */
-  public record SearchResponse(
-      String name, int total, List<MatchResponse> matches, List<String> unchecked) {
-    static SearchResponse of(ReleaseSearch.Part part) {
-      return new SearchResponse(
-          part.name(),
-          part.total(),
-          part.matches().stream().map(MatchResponse::of).toList(),
-          part.unchecked());
-    }
-  }
 
   /** A person who can be asked to confirm. */
   public record CheckerResponse(String person, String name) {}

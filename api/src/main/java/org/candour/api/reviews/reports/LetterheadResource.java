@@ -1,12 +1,10 @@
 package org.candour.api.reviews.reports;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Base64;
@@ -14,7 +12,6 @@ import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.http.Heavy;
@@ -23,8 +20,6 @@ import org.candour.proof.ByteString;
 
 /** REST endpoint for the contact details and logo on a partnership's letters and reports. */
 @Path("partnerships/{partnership}/letterhead")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class LetterheadResource extends AbstractResource {
 
   /** Enough for the largest logo in Base64. */
@@ -34,10 +29,7 @@ public class LetterheadResource extends AbstractResource {
 
   @GET
   public LetterheadResponse read() {
-    return letterheadService
-        .find(user())
-        .map(LetterheadResponse::of)
-        .orElseThrow(ProblemException::notFound);
+    return LetterheadResponse.of(found(letterheadService.find(user())));
   }
 
   @POST

@@ -3,7 +3,6 @@ package org.candour.api.reviews.reports;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.candour.api.common.json.JsonRequest;
@@ -13,33 +12,31 @@ import org.candour.application.common.command.ReportCommand;
 public final class ReportCommandParser {
 
   private static final Map<String, BiFunction<JsonRequest, String, ReportCommand>> PARSERS =
-      new TreeMap<>(
-          Map.of(
-              "save-section",
-              (json, review) ->
-                  section(json, review, Optional.of(json.optionalReportText("text").orElse(""))),
-              "redraft-section",
-              (json, review) -> section(json, review, Optional.empty()),
-              "check-text",
-              (json, review) ->
-                  new ReportCommand.CheckReportText(
-                      review,
-                      json.texts("sections").stream().sorted().toList(),
-                      json.sequenceNumber("recordVersion")),
-              "submit-report",
-              (json, review) ->
-                  new ReportCommand.SubmitReport(review, json.optionalPerson("chair")),
-              "redirect-report",
-              (json, review) ->
-                  new ReportCommand.RedirectReport(
-                      review, json.person("chair"), json.narrative("reason")),
-              "sign-off-report",
-              (json, review) ->
-                  new ReportCommand.SignOffReport(review, json.sequenceNumber("submission")),
-              "return-report",
-              (json, review) ->
-                  new ReportCommand.ReturnReport(
-                      review, json.sequenceNumber("submission"), json.narrative("reason"))));
+      Map.of(
+          "save-section",
+          (json, review) ->
+              section(json, review, Optional.of(json.optionalReportText("text").orElse(""))),
+          "redraft-section",
+          (json, review) -> section(json, review, Optional.empty()),
+          "check-text",
+          (json, review) ->
+              new ReportCommand.CheckReportText(
+                  review,
+                  json.texts("sections").stream().sorted().toList(),
+                  json.sequenceNumber("recordVersion")),
+          "submit-report",
+          (json, review) -> new ReportCommand.SubmitReport(review, json.optionalPerson("chair")),
+          "redirect-report",
+          (json, review) ->
+              new ReportCommand.RedirectReport(
+                  review, json.person("chair"), json.narrative("reason")),
+          "sign-off-report",
+          (json, review) ->
+              new ReportCommand.SignOffReport(review, json.sequenceNumber("submission")),
+          "return-report",
+          (json, review) ->
+              new ReportCommand.ReturnReport(
+                  review, json.sequenceNumber("submission"), json.narrative("reason")));
 
   private ReportCommandParser() {}
 
@@ -50,7 +47,7 @@ public final class ReportCommandParser {
 
   /** Parses the command. Validation errors are collected in the form. */
   static ReportCommand read(JsonRequest json, String review) {
-    return json.oneOf("do", PARSERS, ReportCommandParser::placeholder).apply(json, review);
+    return json.command(PARSERS).apply(json, review);
   }
 
   private static ReportCommand section(JsonRequest json, String review, Optional<String> text) {
@@ -63,11 +60,6 @@ public final class ReportCommandParser {
         text.isPresent() && json.declaresMarkdown(),
         text.flatMap(
             saved -> json.optionalObjects("recommendations", item -> item.narrative("text"))));
-  }
-
-  private static ReportCommand placeholder(JsonRequest json, String review) {
-    json.ignoreUnknownFields();
-    return new ReportCommand.SubmitReport(review, Optional.empty());
   }
 
   private static Map<String, String> answers(JsonRequest json) {

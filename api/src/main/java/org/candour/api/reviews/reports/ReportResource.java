@@ -1,12 +1,10 @@
 package org.candour.api.reviews.reports;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -14,7 +12,6 @@ import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
@@ -29,22 +26,15 @@ import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the report that a review sends to an outside body. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/report")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReportResource extends AbstractResource {
 
   private static final int MAX_BODY_BYTES = 512 * 1024;
 
   @Inject ReportService reportService;
 
-  @PathParam("review")
-  String review = "";
-
   @GET
   public Response read() {
-    return responses()
-        .ok(reportService.view(user(), reference, review).orElseThrow(ProblemException::notFound))
-        .build();
+    return responses().ok(found(reportService.view(user(), reference, review))).build();
   }
 
   /** Edits, submits, signs off or returns the report, as selected by {@code do}. */
@@ -78,7 +68,7 @@ public class ReportResource extends AbstractResource {
   }
 
   private GeneratedPaper paper() {
-    return reportService.paper(user(), reference, review).orElseThrow(ProblemException::notFound);
+    return found(reportService.paper(user(), reference, review));
   }
 
   /**

@@ -1,6 +1,5 @@
 package org.candour.api.reviews.reports;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +25,7 @@ public record ReportResponse(
     boolean outdated,
     Optional<Long> submission,
     Optional<String> awaiting,
-    Optional<ActResponse> signOff,
+    Optional<ReportView.Act> signOff,
     Optional<String> requestedChanges,
     List<SectionResponse> sections,
     List<SignerResponse> signers,
@@ -41,18 +40,8 @@ public record ReportResponse(
     long recordVersion)
     implements JsonResponse {
 
-  /** Who did something to the report, and when. */
-  public record ActResponse(String name, String role, Instant at) {
-    static ActResponse of(ReportView.Act act) {
-      return new ActResponse(act.name(), act.role(), act.at());
-    }
-  }
-
   /** A person who can be asked to sign the report off. */
   public record SignerResponse(String person, String name, Optional<LocalDate> awayUntil) {}
-
-  /** Something that a section lacks. */
-  public record GapResponse(String text, boolean blocking) {}
 
   /** A passage of the record that can be quoted. */
   public record SourceResponse(
@@ -94,8 +83,8 @@ public record ReportResponse(
       String text,
       String markdown,
       Optional<Long> revision,
-      Optional<ActResponse> edited,
-      List<GapResponse> gaps,
+      Optional<ReportView.Act> edited,
+      List<SectionGap> gaps,
       List<QuestionResponse> questions,
       boolean listsRecommendations,
       List<String> recommendations,
@@ -125,9 +114,9 @@ public record ReportResponse(
           section.text(),
           section.content().asMarkdown(),
           Optional.of(section.revision()).filter(revision -> revision > 0),
-          section.edit().map(ActResponse::of),
+          section.edit(),
           section.gaps().stream()
-              .map(gap -> new GapResponse(gap.text(), gap.blocking() && !excused.contains(gap)))
+              .map(gap -> new SectionGap(gap.text(), gap.blocking() && !excused.contains(gap)))
               .toList(),
           section.questions().stream().map(QuestionResponse::of).toList(),
           report.template().listsRecommendations(section.template()),
@@ -146,7 +135,7 @@ public record ReportResponse(
         report.outdated(),
         report.submission(),
         report.status().awaitedChair().map(PersonId::value),
-        report.signOff().map(ActResponse::of),
+        report.signOff(),
         report.requestedChanges(),
         report.sections().stream()
             .map(section -> SectionResponse.of(section, report, strictness))

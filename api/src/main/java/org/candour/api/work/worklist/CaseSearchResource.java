@@ -1,11 +1,9 @@
 package org.candour.api.work.worklist;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import org.candour.api.cases.CaseSearchResponse;
 import org.candour.api.common.filter.AbstractResource;
@@ -17,8 +15,6 @@ import org.candour.http.RateLimited;
 
 /** REST endpoint for case search. Uses POST to keep names out of URLs. */
 @Path("partnerships/{partnership}/find")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class CaseSearchResource extends AbstractResource {
   @Inject ListService listService;
 

@@ -1,11 +1,12 @@
 package org.candour.api.work.worklist;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.InstantSource;
 import java.util.List;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint that exports whole lists as spreadsheets, without paging. */
 @Path("partnerships/{partnership}/spreadsheets")
-@RequestScoped
+@Produces(MediaType.WILDCARD)
 public class SpreadsheetsResource extends AbstractResource {
   @Inject ListService listService;
   @Inject ActionService actionService;

@@ -1,12 +1,9 @@
 package org.candour.api.work.worklist;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import java.time.LocalDate;
 import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
@@ -20,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for the caller's work list. */
 @Path("partnerships/{partnership}/work")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class WorkListResource extends AbstractResource {
   @Inject ListService listService;
 

@@ -10,7 +10,7 @@ import org.candour.domain.time.EventTime;
 
 /** The work list: tasks due, summary counts and upcoming meetings. */
 public record WorkListResponse(
-    Counts counts,
+    ListRows.Counts counts,
     List<Row> due,
     List<OpenTaskResponse> undated,
     int page,
@@ -31,9 +31,6 @@ public record WorkListResponse(
 
   /** A case access request awaiting the business unit's decision. */
   public record Request(String reference, String name, EventTime asked) {}
-
-  /** Summary counts. */
-  public record Counts(long openCases, long overdue, long dueThisWeek) {}
 
   /**
    * A task that is due.
@@ -81,9 +78,9 @@ public record WorkListResponse(
 
   private static WorkListResponse of(
       ListRows.Work work, List<ListRows.OpenTask> undated, Optional<Boolean> more) {
-    ListRows.Counts counts = work.counts();
+
     return new WorkListResponse(
-        new Counts(counts.openCases(), counts.overdue(), counts.dueThisWeek()),
+        work.counts(),
         work.due().rows().stream().map(Row::of).toList(),
         OpenTaskResponse.all(undated),
         work.due().number(),

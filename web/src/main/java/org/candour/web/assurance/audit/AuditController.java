@@ -1,8 +1,6 @@
 package org.candour.web.assurance.audit;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -25,7 +23,7 @@ import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.audit.AuditFields;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -37,9 +35,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The pages on which an audit is set up and its results are read. */
 @Path("p/{partnership}/cases/{reference}/audit")
-@Controller
-@RequestScoped
-public class AuditController extends AbstractController {
+public class AuditController extends AbstractPageController {
   private static final String SELECT_SUBJECT = "Select who the concern is about";
   private static final Control<String> ABOUT =
       Control.text("about")
@@ -242,7 +238,7 @@ public class AuditController extends AbstractController {
   }
 
   private AuditView open() {
-    return auditService.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(auditService.view(user(), reference));
   }
 
   private AuditView openAsLead() {

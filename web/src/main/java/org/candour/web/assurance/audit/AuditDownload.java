@@ -1,9 +1,7 @@
 package org.candour.web.assurance.audit;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.assurance.audit.AuditService;
@@ -17,16 +15,12 @@ import org.candour.web.common.AbstractController;
  * controller.
  */
 @Path("p/{partnership}/cases/{reference}/audit/spreadsheet")
-@RequestScoped
 public class AuditDownload extends AbstractController {
   @Inject AuditService auditService;
 
   @GET
   @RateLimited(RateLimit.EXPORT)
   public Response download() {
-    return auditService
-        .spreadsheet(user(), reference)
-        .map(DownloadResponses::workbook)
-        .orElseThrow(NotFoundException::new);
+    return DownloadResponses.workbook(found(auditService.spreadsheet(user(), reference)));
   }
 }

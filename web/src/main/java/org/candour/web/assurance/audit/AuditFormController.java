@@ -1,10 +1,7 @@
 package org.candour.web.assurance.audit;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -18,7 +15,7 @@ import org.candour.engine.audit.Audit;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
@@ -28,16 +25,14 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The pages on which an agency answers an audit, and on which its grades are moderated. */
 @Path("p/{partnership}/cases/{reference}/audit")
-@Controller
-@RequestScoped
-public class AuditFormController extends AbstractController {
+public class AuditFormController extends AbstractPageController {
   @Inject NextTask nextTask;
   @Inject AuditService auditService;
   @Inject HomeService homeService;
 
   @GET
   @Path("forms/{agency}/{subject}")
-  public Response form(@PathParam("agency") String agency, @PathParam("subject") String subject) {
+  public Response form(@PathParam("subject") String subject) {
     AuditFormView view = open(agency, subject);
     return answerFlow(view).show();
   }
@@ -46,8 +41,7 @@ public class AuditFormController extends AbstractController {
   @POST
   @Path("forms/{agency}/{subject}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response answer(
-      @PathParam("agency") String agency, @PathParam("subject") String subject, FormData form) {
+  public Response answer(@PathParam("subject") String subject, FormData form) {
     AuditFormView view = open(agency, subject);
     boolean sends = form.is("do", "send");
 
@@ -97,7 +91,7 @@ public class AuditFormController extends AbstractController {
 
   @GET
   @Path("moderation/{agency}")
-  public Response moderation(@PathParam("agency") String agency) {
+  public Response moderation() {
     AuditFormView view = openToModerate(agency);
     return moderationFlow(view).show();
   }
@@ -105,7 +99,7 @@ public class AuditFormController extends AbstractController {
   @POST
   @Path("moderation/{agency}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response moderate(@PathParam("agency") String agency, FormData form) {
+  public Response moderate(FormData form) {
     AuditFormView view = openToModerate(agency);
 
     return nextTask.after(
@@ -141,9 +135,7 @@ public class AuditFormController extends AbstractController {
   }
 
   private AuditFormView open(String agency, String subject) {
-    return auditService
-        .form(user(), reference, agency, subject)
-        .orElseThrow(NotFoundException::new);
+    return found(auditService.form(user(), reference, agency, subject));
   }
 
   private AuditFormView openToModerate(String agency) {

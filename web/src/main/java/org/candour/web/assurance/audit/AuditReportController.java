@@ -1,10 +1,7 @@
 package org.candour.web.assurance.audit;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -14,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditReportService;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReportCommand;
@@ -22,7 +18,7 @@ import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.challenges.ChallengeAnswerForm;
@@ -36,11 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows an audit's report, and handles writing and sending it. */
 @Path("p/{partnership}/cases/{reference}/audit/report")
-@Controller
-@RequestScoped
-public class AuditReportController extends AbstractController {
+public class AuditReportController extends AbstractPageController {
   @Inject AuditReportService auditReportService;
-  @Inject CaseService caseService;
   @Inject AttachmentService attachments;
 
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
@@ -147,6 +140,6 @@ public class AuditReportController extends AbstractController {
   }
 
   private AuditReport open() {
-    return auditReportService.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(auditReportService.view(user(), reference));
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.web.assurance.audit;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Path;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import org.candour.web.common.sections.SectionedDownload;
 
 /** Downloads an audit's report. */
 @Path("p/{partnership}/cases/{reference}/audit/report/download")
-@RequestScoped
 public class AuditReportDownload extends SectionedDownload {
   @Inject AuditReportService auditReportService;
 

@@ -1,9 +1,7 @@
 package org.candour.web.assurance.learning;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
@@ -13,15 +11,13 @@ import org.candour.web.common.AbstractController;
 
 /** Sends a file of a bulletin. */
 @Path("p/{partnership}/learning/shared/{learningItem}/files/{number}")
-@RequestScoped
 public class BulletinFileDownload extends AbstractController {
   @Inject BulletinFiles files;
 
   @GET
   public Response download(
       @PathParam("learningItem") String id, @PathParam("number") String number) {
-    BulletinFiles.Download found =
-        files.find(user(), id, number).orElseThrow(NotFoundException::new);
+    BulletinFiles.Download found = found(files.find(user(), id, number));
     return DownloadResponses.published(
         found.title(), found.file(), out -> files.writeTo(found, out));
   }

@@ -1,12 +1,8 @@
 package org.candour.web.assurance.learning;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -19,7 +15,7 @@ import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
@@ -31,13 +27,10 @@ import org.candour.web.people.InvitationLinkPage;
 
 /** The learning forms of a case or matter. They open from its Actions and learning tab. */
 @Path("p/{partnership}/cases/{reference}/learning")
-@Controller
-@RequestScoped
-public class CaseLearningController extends AbstractController {
+public class CaseLearningController extends AbstractPageController {
   @Inject NextTask nextTask;
   @Inject LearningService learningService;
   @Inject EmailAvailability email;
-  @Inject HttpServletRequest request;
 
   /** The form to show or submit. */
   @QueryParam("form")
@@ -46,7 +39,7 @@ public class CaseLearningController extends AbstractController {
 
   @QueryParam("review")
   @DefaultValue("")
-  String review = "";
+  String selectedReview = "";
 
   @QueryParam("item")
   @DefaultValue("")
@@ -113,12 +106,12 @@ public class CaseLearningController extends AbstractController {
   }
 
   private CaseLearning open() {
-    return learningService.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(learningService.view(user(), reference));
   }
 
   private Optional<LearningTarget> target(CaseLearning learning) {
     return learning
-        .review(review)
+        .review(selectedReview)
         .filter(CaseLearning.OfReview::canRecord)
         .map(found -> new LearningTarget(learning, found, name, item));
   }

@@ -1,11 +1,8 @@
 package org.candour.web.assurance.learning;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -24,7 +21,7 @@ import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.learning.AttendeeRole;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -33,13 +30,10 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** The partnership's Learning pages: findings, bulletins and learning events. */
 @Path("p/{partnership}/learning")
-@Controller
-@RequestScoped
-public class LearningController extends AbstractController {
+public class LearningController extends AbstractPageController {
   private static final Control<String> AGENCY = Control.text("agency");
   private static final Control<String> ATTENDEE = Control.text(LearningEvent.ATTENDEE);
   private static final Control<AttendeeRole> ROLE =
@@ -64,9 +58,9 @@ public class LearningController extends AbstractController {
         new LearningLibrary.Filter(
             theme, LearningLibrary.Kind.of(kind), TextInput.singleLine(text).strip());
     LearningLibrary library =
-        learningService
-            .library(user(), filter, page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1)
-            .orElseThrow(NotFoundException::new);
+        found(
+            learningService.library(
+                user(), filter, page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1));
     return PageResponses.show(
         "learning/library.vm",
         Page.of(library.caller(), MenuSection.LEARNING, "Learning"),
@@ -134,7 +128,7 @@ public class LearningController extends AbstractController {
   }
 
   private SharedLearning open(String id) {
-    return sharingService.view(user(), id).orElseThrow(NotFoundException::new);
+    return found(sharingService.view(user(), id));
   }
 
   /** The page title holds no typed text. */
@@ -143,7 +137,6 @@ public class LearningController extends AbstractController {
     Page layout =
         Page.of(item.caller(), MenuSection.LEARNING, title)
             .withBreadcrumbs(Link.to("Bulletins and events", LearningUrls.shared(item.caller())));
-    return FormFlow.of(
-        form -> new FormPage("learning/shared.vm", layout, SharedLearningPage.of(item)));
+    return FormFlow.of("learning/shared.vm", layout, form -> SharedLearningPage.of(item));
   }
 }

@@ -1,15 +1,9 @@
 package org.candour.web.assurance.learning;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.function.Function;
 import org.candour.application.assurance.learning.CaseLearning;
@@ -19,7 +13,7 @@ import org.candour.application.common.imports.ImportSource;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -31,15 +25,10 @@ import org.candour.web.common.imports.ImportPage;
 
 /** Imports the participants of a course from a spreadsheet or Word table. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/participants/import")
-@Controller
-@RequestScoped
-public class ParticipantImportController extends AbstractController {
+public class ParticipantImportController extends AbstractPageController {
   private static final String TITLE = "Import participants";
 
   @Inject LearningService learningService;
-
-  @PathParam("review")
-  String review = "";
 
   @GET
   public Response choose() {
@@ -50,12 +39,12 @@ public class ParticipantImportController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response submit(FormData form, @Context HttpServletRequest http) {
+  public Response submit(FormData form) {
     return withFlow(
         flow ->
             flow.submit(
                 form,
-                UploadedFormFile.of(http),
+                UploadedFormFile.of(request),
                 saved ->
                     PageResponses.redirectTo(
                         flow.wording().back(), FlashMessage.PARTICIPANTS_ADDED)));
@@ -63,10 +52,10 @@ public class ParticipantImportController extends AbstractController {
 
   private Response withFlow(Function<ImportFlow, Response> action) {
     CaseLearning learning =
-        learningService
-            .view(user(), reference)
-            .filter(found -> found.review(review).isPresent())
-            .orElseThrow(NotFoundException::new);
+        found(
+            learningService
+                .view(user(), reference)
+                .filter(found -> found.review(review).isPresent()));
     CaseView view = learning.caseView();
     String tab = LearningUrls.tab(view.caller(), view.reference());
     ImportPage.Wording wording =

@@ -13,7 +13,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.candour.web.common.rendering.TemplateRenderer;
@@ -30,9 +29,7 @@ public record SurveyPage(String status, String course, List<Question> questions)
             .map(reason -> FieldError.of(reason, FormAnswers.ANSWER + reason.field().orElse("")))
             .toList();
     String title = title(survey);
-    FormFlow flow =
-        FormFlow.of(
-            form -> new FormPage("learning/survey.vm", Page.plain(title), of(survey, form)));
+    FormFlow flow = FormFlow.of("learning/survey.vm", Page.plain(title), form -> of(survey, form));
     Response response = errors.isEmpty() ? flow.show(data) : flow.reject(data, errors);
     int status =
         switch (survey.status()) {

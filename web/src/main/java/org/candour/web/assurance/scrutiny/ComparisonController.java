@@ -1,10 +1,8 @@
 package org.candour.web.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
@@ -25,7 +23,6 @@ import org.candour.web.reporting.comparison.ComparisonPage;
 /** The pages that cover all of a scrutineer's partnerships. Anyone else gets 404. */
 @Path("scrutiny")
 @Controller
-@RequestScoped
 public class ComparisonController extends AbstractComparisonController {
 
   @Inject ScrutinyAuditService scrutinyAuditService;
@@ -45,9 +42,7 @@ public class ComparisonController extends AbstractComparisonController {
   @GET
   @Path("concerns")
   public Response concerns() {
-    if (!comparisonService.isScrutineer(account())) {
-      throw new NotFoundException();
-    }
+    require(comparisonService.isScrutineer(account()));
     return PageResponses.redirectTo("/scrutiny/late");
   }
 
@@ -114,9 +109,7 @@ public class ComparisonController extends AbstractComparisonController {
 
   private List<ScrutinyWorkspace> workspaces() {
     List<ScrutinyWorkspace> workspaces = scrutinyAuditService.workspaces(account());
-    if (workspaces.isEmpty()) {
-      throw new NotFoundException();
-    }
+    require(!workspaces.isEmpty());
     return workspaces;
   }
 

@@ -1,12 +1,9 @@
 package org.candour.web.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -23,7 +20,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
@@ -31,14 +28,11 @@ import org.candour.web.common.ScrutineerMenu;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Adds, changes and removes the entries of a scrutineer's diary in one partnership. */
 @Path("p/{partnership}/scrutiny/diary")
-@Controller
-@RequestScoped
-public class DiaryController extends AbstractController {
+public class DiaryController extends AbstractPageController {
 
   private static final String ENTRY = "entry";
   private static final Control<ScrutinyAuditEvent.DiaryKind> ACTIVITY =
@@ -113,18 +107,14 @@ public class DiaryController extends AbstractController {
   }
 
   private ScrutinyWorkspace workspace() {
-    return scrutinyAuditService
-        .workspace(user())
-        .filter(ScrutinyWorkspace::hasDiary)
-        .orElseThrow(NotFoundException::new);
+    return found(scrutinyAuditService.workspace(user()).filter(ScrutinyWorkspace::hasDiary));
   }
 
   private static FormFlow flow(ScrutinyWorkspace workspace) {
     Page layout =
         WorkspaceUrls.page(
             workspace.caller(), "Diary entry", Link.to("Diary", ScrutineerMenu.DIARY));
-    return FormFlow.of(
-        form -> new FormPage("scrutiny/diary-entry.vm", layout, view(workspace, form.data())));
+    return FormFlow.of("scrutiny/diary-entry.vm", layout, form -> view(workspace, form.data()));
   }
 
   private static View view(ScrutinyWorkspace workspace, FormData data) {

@@ -1,10 +1,7 @@
 package org.candour.web.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -14,7 +11,7 @@ import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.common.request.Caller;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 
@@ -23,9 +20,7 @@ import org.candour.web.common.PageResponses;
  * business unit can view them, and other users get 404.
  */
 @Path("p/{partnership}/scrutiny/samples")
-@Controller
-@RequestScoped
-public class SamplesController extends AbstractController {
+public class SamplesController extends AbstractPageController {
   @Inject ScrutinyService scrutinyService;
 
   /** The list is part of the Scrutiny page. */
@@ -47,8 +42,7 @@ public class SamplesController extends AbstractController {
   @RateLimited(RateLimit.COMPARISON)
   public Response showSample(@PathParam("place") long sequence) {
     Caller caller = caller();
-    SampleView view =
-        scrutinyService.sample(caller.user(), sequence).orElseThrow(NotFoundException::new);
+    SampleView view = found(scrutinyService.sample(caller.user(), sequence));
     SamplePage page = SamplePage.of(view, caller);
     return PageResponses.show(
         "scrutiny/sample.vm",

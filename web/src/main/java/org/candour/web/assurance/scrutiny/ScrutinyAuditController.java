@@ -1,11 +1,8 @@
 package org.candour.web.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -25,7 +22,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
@@ -42,9 +39,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The pages of a scrutineer's audits in one partnership: their samples and worksheets. */
 @Path("p/{partnership}/scrutiny/audits")
-@Controller
-@RequestScoped
-public class ScrutinyAuditController extends AbstractController {
+public class ScrutinyAuditController extends AbstractPageController {
   private static final Control<String> OWN_OPTION = Control.text("option");
   private static final Control<String> OWN_REASONS = Control.text(ScrutinyAuditEvent.OWN_REASONS);
   private static final Control<String> CONFLICT = Control.text("reason");
@@ -72,7 +67,7 @@ public class ScrutinyAuditController extends AbstractController {
   }
 
   private FormPage refusalPage() {
-    ScrutinyWorkspace workspace = audits.workspace(user()).orElseThrow(NotFoundException::new);
+    ScrutinyWorkspace workspace = found(audits.workspace(user()));
     return new FormPage(
         "scrutiny/audits.vm",
         WorkspaceUrls.page(workspace.caller(), "Audits"),
@@ -187,18 +182,17 @@ public class ScrutinyAuditController extends AbstractController {
 
   private static FormFlow worksheetFlow(Worksheet sheet) {
     Page layout = below(sheet.audit(), "Worksheet for " + sheet.reference());
-    return FormFlow.of(
-            form -> new FormPage("scrutiny/worksheet.vm", layout, WorksheetPage.of(sheet, form)))
+    return FormFlow.of("scrutiny/worksheet.vm", layout, form -> WorksheetPage.of(sheet, form))
         .editing(saved(sheet))
         .controls(OWN_OPTION, OWN_REASONS, CONFLICT);
   }
 
   private ScrutinyAuditView openAudit() {
-    return audits.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(audits.view(user(), reference));
   }
 
   private Worksheet openWorksheet(int position) {
-    return audits.worksheet(user(), reference, position).orElseThrow(NotFoundException::new);
+    return found(audits.worksheet(user(), reference, position));
   }
 
   static Page below(ScrutinyAuditView audit, String title) {

@@ -1,9 +1,7 @@
 package org.candour.web.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
@@ -16,7 +14,6 @@ import org.candour.web.common.sections.SectionedDownload;
 
 /** Downloads an audit's report and the files on its worksheets. It renders no page. */
 @Path("p/{partnership}/scrutiny/audits/{reference}/download")
-@RequestScoped
 public class ScrutinyAuditDownload extends SectionedDownload {
 
   @Inject ScrutinyAuditService scrutinyAuditService;
@@ -25,10 +22,8 @@ public class ScrutinyAuditDownload extends SectionedDownload {
   @GET
   @Path("{place: \\d{1,9}}/{file}")
   public Response file(@PathParam("place") int position, @PathParam("file") String file) {
-    return scrutinyAuditService
-        .file(user(), reference, position, file, attachments)
-        .map(DownloadResponses::file)
-        .orElseThrow(NotFoundException::new);
+    return DownloadResponses.file(
+        found(scrutinyAuditService.file(user(), reference, position, file, attachments)));
   }
 
   @Override

@@ -1,8 +1,6 @@
 package org.candour.web.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -12,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.domain.form.FieldKind;
@@ -24,7 +21,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -32,22 +29,18 @@ import org.candour.web.common.challenges.ChallengeAnswerForm;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
 /** Shows and records a scrutineer's notes on a case and the partnership's answers. */
 @Path("p/{partnership}/cases/{reference}/scrutiny")
-@Controller
-@RequestScoped
-public class ScrutinyNotesController extends AbstractController {
+public class ScrutinyNotesController extends AbstractPageController {
   private static final Control<Note> KIND =
       Control.choice(
           "note", List.of(Note.values()), ScrutinyNotesPage::code, "Select the type of note");
   private static final Control<String> TEXT = text("text").required("Enter the note");
 
   @Inject NextTask nextTask;
-  @Inject CaseService caseService;
 
   @GET
   public Response read(@QueryParam("note") @Nullable String kind) {
@@ -105,7 +98,6 @@ public class ScrutinyNotesController extends AbstractController {
 
   private static FormFlow flow(CaseView view) {
     Page layout = CaseHeader.subpage(view, view.title() + ": scrutiny");
-    return FormFlow.of(
-        form -> new FormPage("scrutiny/notes.vm", layout, ScrutinyNotesPage.of(view)));
+    return FormFlow.of("scrutiny/notes.vm", layout, form -> ScrutinyNotesPage.of(view));
   }
 }

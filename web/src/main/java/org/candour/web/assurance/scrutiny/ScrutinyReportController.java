@@ -1,11 +1,8 @@
 package org.candour.web.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -16,7 +13,7 @@ import org.candour.application.assurance.scrutiny.ScrutinyReport;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -31,9 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows a scrutiny report, and handles writing and submitting it. */
 @Path("p/{partnership}/scrutiny/audits/{reference}/report")
-@Controller
-@RequestScoped
-public class ScrutinyReportController extends AbstractController {
+public class ScrutinyReportController extends AbstractPageController {
   @Inject ScrutinyAuditService audits;
 
   /** Opens the editor for the author of a draft, and otherwise shows the whole report. */
@@ -100,12 +95,11 @@ public class ScrutinyReportController extends AbstractController {
   }
 
   private ScrutinyReport open() {
-    return audits.report(user(), reference).orElseThrow(NotFoundException::new);
+    return found(audits.report(user(), reference));
   }
 
   private static FormFlow whole(ScrutinyReport report) {
-    return FormFlow.of(
-        form -> new FormPage("scrutiny/report.vm", layout(report), ScrutinyReportPage.of(report)));
+    return FormFlow.of("scrutiny/report.vm", layout(report), form -> ScrutinyReportPage.of(report));
   }
 
   private static SectionFlow<ScrutinyReport> editor(String id) {

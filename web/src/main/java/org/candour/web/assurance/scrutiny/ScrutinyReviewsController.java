@@ -1,10 +1,8 @@
 package org.candour.web.assurance.scrutiny;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -19,7 +17,6 @@ import org.candour.web.reporting.comparison.AbstractComparisonController;
 /** Lists the reviews behind a partnership's figures, and the samples drawn from them. */
 @Path("p/{partnership}/scrutiny")
 @Controller
-@RequestScoped
 public class ScrutinyReviewsController extends AbstractComparisonController {
   @Inject ScrutinyService scrutinyService;
 
@@ -40,9 +37,7 @@ public class ScrutinyReviewsController extends AbstractComparisonController {
   @Path("decisions")
   public Response decisions() {
     Caller caller = caller();
-    if (!caller.scrutinises()) {
-      throw new NotFoundException();
-    }
+    require(caller.scrutinises());
     return PageResponses.redirectTo(
         ScrutinyUrls.reviews(caller)
             + chosenQuery()

@@ -1,10 +1,7 @@
 package org.candour.web.cases.access;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -21,7 +18,7 @@ import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.application.work.home.HomeService;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -34,9 +31,7 @@ import org.candour.web.common.form.FormPage;
  * agency.
  */
 @Path("p/{partnership}/cases/{reference}/access")
-@Controller
-@RequestScoped
-public class AccessController extends AbstractController {
+public class AccessController extends AbstractPageController {
   private static final String FORMS =
       "{what: give|refuse|end|conflict|conflict-ended|contact|answers|no-longer}";
 
@@ -108,6 +103,6 @@ public class AccessController extends AbstractController {
   }
 
   private AccessView view(Caller caller) {
-    return accessService.view(caller.user(), reference).orElseThrow(NotFoundException::new);
+    return found(accessService.view(caller.user(), reference));
   }
 }

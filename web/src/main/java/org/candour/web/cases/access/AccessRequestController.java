@@ -1,15 +1,13 @@
 package org.candour.web.cases.access;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.request.Caller;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -25,9 +23,7 @@ import org.candour.web.common.form.FormPage;
  * whether the case exists.
  */
 @Path("p/{partnership}/ask-access")
-@Controller
-@RequestScoped
-public class AccessRequestController extends AbstractController {
+public class AccessRequestController extends AbstractPageController {
   private static final Control<String> CASE_REFERENCE =
       Control.text("reference").required("Enter the case reference");
   private static final Control<String> REASON =

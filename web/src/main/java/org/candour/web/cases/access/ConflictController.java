@@ -1,8 +1,6 @@
 package org.candour.web.cases.access;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -12,7 +10,7 @@ import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
@@ -21,9 +19,7 @@ import org.candour.web.common.form.FormPage;
 
 /** Lets users declare their own conflict of interest, which removes their access to the case. */
 @Path("p/{partnership}/cases/{reference}/conflict")
-@Controller
-@RequestScoped
-public class ConflictController extends AbstractController {
+public class ConflictController extends AbstractPageController {
   private static final Control<String> REASON = Control.narrative("reason", "The reason");
 
   @Inject AccessService accessService;

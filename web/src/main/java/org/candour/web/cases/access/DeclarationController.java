@@ -1,11 +1,8 @@
 package org.candour.web.cases.access;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -20,7 +17,7 @@ import org.candour.application.common.command.AccessCommand;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
@@ -30,9 +27,7 @@ import org.candour.web.common.form.FormPage;
 
 /** Collects the declarations that a user must make before any part of a case is shown. */
 @Path("p/{partnership}/cases/{reference}/declare")
-@Controller
-@RequestScoped
-public class DeclarationController extends AbstractController {
+public class DeclarationController extends AbstractPageController {
   private static final String FIELD = "declarations";
   private static final String INCOMPLETE =
       "Confirm every statement, or declare a conflict of interest";
@@ -106,8 +101,7 @@ public class DeclarationController extends AbstractController {
   }
 
   private FormPage page(CaseView view) {
-    DeclarationService.Briefing briefing =
-        declarationService.briefing(user(), reference).orElseThrow(NotFoundException::new);
+    DeclarationService.Briefing briefing = found(declarationService.briefing(user(), reference));
     return new FormPage(
         "access/declare.vm",
         CaseHeader.subpage(view, "Declare any interests"),

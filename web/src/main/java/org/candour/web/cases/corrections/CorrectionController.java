@@ -1,21 +1,16 @@
 package org.candour.web.cases.corrections;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.application.cases.CaseService;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.form.FieldError;
@@ -27,10 +22,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  * check both.
  */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/correct")
-@Controller
-@RequestScoped
-public class CorrectionController extends AbstractController {
-  @Inject CaseService caseService;
+public class CorrectionController extends AbstractPageController {
 
   @PathParam("place")
   long sequence;
@@ -62,6 +54,6 @@ public class CorrectionController extends AbstractController {
   }
 
   private CorrectionForm form(FormData data) {
-    return CorrectionForm.of(openCase(), sequence, data).orElseThrow(NotFoundException::new);
+    return found(CorrectionForm.of(openCase(), sequence, data));
   }
 }

@@ -1,8 +1,5 @@
 package org.candour.web.cases.ending;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -12,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.form.Option;
@@ -21,7 +17,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.steps.OutstandingReturnsWarning;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.form.CommandOptionFields;
@@ -35,9 +31,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  * Closes a case that was opened by mistake or passed on, or one of its reviews, after a preview.
  */
 @Path("p/{partnership}/cases/{reference}/set-aside")
-@Controller
-@RequestScoped
-public class SetAsideController extends AbstractController {
+public class SetAsideController extends AbstractPageController {
   private static final String PASSED_ON = "passed-on";
   private static final Control<String> AREA =
       Control.text("area", "The name of the area", 200)
@@ -60,8 +54,6 @@ public class SetAsideController extends AbstractController {
       Control.narrative("reason", "The reason")
           .required("Enter why the case was opened by mistake")
           .onlyIf(SetAsideController::isMistakenCase);
-
-  @Inject CaseService caseService;
 
   /**
    * The form and its preview.

@@ -1,14 +1,10 @@
 package org.candour.web.cases.family;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.cases.family.SubjectView;
@@ -21,26 +17,21 @@ import org.candour.engine.family.Deaths;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Records that a subject has died, or withdraws a death that was recorded by mistake. */
 @Path("p/{partnership}/cases/{reference}/death")
-@Controller
-@RequestScoped
-public class DeathController extends AbstractController {
+public class DeathController extends AbstractPageController {
   private static final Control<String> MEMBER =
       Control.text(DeathEntries.MEMBER).required("Select a person");
   private static final Control<Value> DIED_ON = Control.of(FamilyFields.DIED_ON, Deaths.DATE);
   private static final Control<String> KIND = Control.text(DeathEntries.KIND);
   private static final Control<EventTime> KNOWN =
       Control.dateTime("known", "The date it became known");
-
-  @Inject CaseService caseService;
 
   /** The subjects to choose between, and those of them whose death is recorded. */
   public record View(
@@ -119,7 +110,7 @@ public class DeathController extends AbstractController {
                 .map(DeathController::option)
                 .toList(),
             new DeathEntries(view.framework(), view.assessment(), view.history()).kinds());
-    return FormFlow.of(form -> new FormPage(template, CaseHeader.subpage(view, title), page));
+    return FormFlow.of(template, CaseHeader.subpage(view, title), form -> page);
   }
 
   /** The date of birth tells namesakes apart. */

@@ -1,11 +1,8 @@
 package org.candour.web.cases.family;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -13,7 +10,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.common.command.CaseCommand;
@@ -23,7 +19,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.contacts.ContactService;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -33,11 +29,8 @@ import org.candour.web.reviews.contacts.ContactsPage;
 
 /** Shows the family and the merged chronology, and lets the business unit change the family. */
 @Path("p/{partnership}/cases/{reference}/family")
-@Controller
-@RequestScoped
-public class FamilyController extends AbstractController {
+public class FamilyController extends AbstractPageController {
   @Inject ContactService contactService;
-  @Inject CaseService caseService;
   @Inject ReferredTextService referredTextService;
 
   @GET
@@ -214,6 +207,6 @@ public class FamilyController extends AbstractController {
   }
 
   private static FamilyMember find(CaseView view, String member) {
-    return view.family().member(member).orElseThrow(NotFoundException::new);
+    return found(view.family().member(member));
   }
 }

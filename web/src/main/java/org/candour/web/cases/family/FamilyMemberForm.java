@@ -23,7 +23,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /**
  * The form that adds a relative or changes a member. A change saves only what the user edited.
@@ -127,7 +126,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
 
   FormFlow flow() {
     Page layout = CaseHeader.subpage(view, title());
-    return FormFlow.of(form -> new FormPage("family/member.vm", layout, page(form.errors())))
+    return FormFlow.of("family/member.vm", layout, form -> page(form.errors()))
         .check(data -> errors())
         .eachRefusal(reason -> FieldError.atQuestion(reason, PREFIX, fields()));
   }

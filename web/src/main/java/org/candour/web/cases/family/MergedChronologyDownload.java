@@ -1,6 +1,5 @@
 package org.candour.web.cases.family;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -12,7 +11,6 @@ import org.candour.web.common.AbstractController;
 
 /** Downloads the merged chronology. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/cases/{reference}/chronology")
-@RequestScoped
 public class MergedChronologyDownload extends AbstractController {
 
   @GET

@@ -23,7 +23,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.Question;
 
 /** The form that makes a relative a subject, changes their facts, or undoes it. */
@@ -113,11 +112,9 @@ record SubjectForm(CaseView view, FamilyMember member, FormData submitted) {
 
   FormFlow flow() {
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "family/subject.vm",
-                    CaseHeader.subpage(view, "Subject of the review"),
-                    page(form.errors())))
+            "family/subject.vm",
+            CaseHeader.subpage(view, "Subject of the review"),
+            form -> page(form.errors()))
         .check(data -> errors())
         .eachRefusal(reason -> FieldError.atQuestion(reason, FormAnswers.FACT, fields()));
   }

@@ -3,7 +3,6 @@ package org.candour.web.cases.files;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -41,9 +40,6 @@ public abstract class AbstractFileTransfer extends AbstractController {
   @GET
   @Path("{file}")
   public Response download(@PathParam("file") String file) {
-    return attachments
-        .open(user(), target(), file)
-        .map(DownloadResponses::file)
-        .orElseThrow(NotFoundException::new);
+    return DownloadResponses.file(found(attachments.open(user(), target(), file)));
   }
 }

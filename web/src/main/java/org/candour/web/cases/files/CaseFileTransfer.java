@@ -1,6 +1,5 @@
 package org.candour.web.cases.files;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.Path;
 import org.candour.application.cases.files.AttachmentTarget;
 
@@ -8,7 +7,6 @@ import org.candour.application.cases.files.AttachmentTarget;
  * Uploads and downloads the files of a case. It renders no page, so it is not an MVC controller.
  */
 @Path("p/{partnership}/cases/{reference}/files")
-@RequestScoped
 public class CaseFileTransfer extends AbstractFileTransfer {
 
   @Override

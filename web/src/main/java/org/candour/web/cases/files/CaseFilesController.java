@@ -1,7 +1,5 @@
 package org.candour.web.cases.files;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -11,8 +9,6 @@ import org.candour.application.cases.files.AttachmentTarget;
 
 /** Lists the files of a case. */
 @Path("p/{partnership}/cases/{reference}/files")
-@Controller
-@RequestScoped
 public class CaseFilesController extends AbstractFilesController {
 
   /**

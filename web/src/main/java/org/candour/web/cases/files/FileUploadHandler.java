@@ -39,7 +39,6 @@ import org.candour.web.common.form.FailureReasons;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.people.sandbox.note.SandboxBanner;
 import org.jspecify.annotations.Nullable;
@@ -221,7 +220,7 @@ public class FileUploadHandler {
     }
     FilesPage page =
         FilesPage.of(view, layout, result.field("to"), result.field("replaces"), result.accepted());
-    FormFlow flow = FormFlow.of(form -> new FormPage(layout.template(), layout.page(), page));
+    FormFlow flow = FormFlow.of(layout.template(), layout.page(), form -> page);
     return render(flow.reject(FormData.empty(), result.errors()), result);
   }
 

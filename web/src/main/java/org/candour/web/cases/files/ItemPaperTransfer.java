@@ -1,6 +1,5 @@
 package org.candour.web.cases.files;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import java.util.Optional;
@@ -11,13 +10,7 @@ import org.candour.application.cases.files.AttachmentTarget;
  * controller.
  */
 @Path("p/{partnership}/meetings/{body}/{meeting}/business/{businessItem}/papers")
-@RequestScoped
 public class ItemPaperTransfer extends AbstractFileTransfer {
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @PathParam("businessItem")
   String item = "";

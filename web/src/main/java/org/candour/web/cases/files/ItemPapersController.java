@@ -1,7 +1,5 @@
 package org.candour.web.cases.files;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -13,14 +11,7 @@ import org.candour.application.cases.files.AttachmentTarget;
 
 /** Lists the papers of an agenda item. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/business/{businessItem}/papers")
-@Controller
-@RequestScoped
 public class ItemPapersController extends AbstractFilesController {
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @PathParam("businessItem")
   String item = "";

@@ -1,9 +1,6 @@
 package org.candour.web.cases.files;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import java.util.List;
@@ -28,25 +25,15 @@ import org.candour.web.records.erasure.ErasureForm.Subject;
  * Erases a file of a meeting. A case's file is erased from the case history, like any other answer.
  */
 @Path("p/{partnership}/meetings/{body}/{meeting}/files/erase/{place: \\d{1,9}}")
-@Controller
-@RequestScoped
 public class MeetingFileErasureController extends AbstractErasureController<FilesView> {
   @Inject AttachmentService attachments;
-
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @PathParam("place")
   long sequence;
 
   @Override
   protected FilesView open() {
-    return attachments
-        .list(user(), new AttachmentTarget.AtMeeting(body, meeting))
-        .orElseThrow(NotFoundException::new);
+    return found(attachments.list(user(), new AttachmentTarget.AtMeeting(body, meeting)));
   }
 
   @Override
@@ -71,7 +58,7 @@ public class MeetingFileErasureController extends AbstractErasureController<File
 
   @Override
   protected ErasureForm buildForm(FilesView view, FormData formData) {
-    FileView file = view.at(sequence).filter(view::canErase).orElseThrow(NotFoundException::new);
+    FileView file = found(view.at(sequence).filter(view::canErase));
     FilesPageLayout layout = FilesPageLayout.of(view);
     return new ErasureForm(
         new Subject(

@@ -1,25 +1,15 @@
 package org.candour.web.cases.files;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.files.AttachmentTarget;
 
 /** Lists the files of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/files")
-@Controller
-@RequestScoped
 public class MeetingFilesController extends AbstractFilesController {
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   /** Shows the files. {@code replaces} names the file that the next upload supersedes. */
   @GET

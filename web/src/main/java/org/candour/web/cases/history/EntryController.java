@@ -1,9 +1,6 @@
 package org.candour.web.cases.history;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
@@ -12,14 +9,12 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 
 /** Shows one entry on a page of its own, to anyone who can read it in the case's history. */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}")
-@Controller
-@RequestScoped
-public class EntryController extends AbstractController {
+public class EntryController extends AbstractPageController {
   @GET
   public Response show(@PathParam("place") long sequence) {
     CaseView view = openCase(ReadKind.HISTORY);
@@ -30,6 +25,6 @@ public class EntryController extends AbstractController {
     return PageResponses.show(
         "cases/entry.vm",
         CaseHeader.subpage(view, view.title() + ": entry " + sequence),
-        EntryPage.of(view, sequence).orElseThrow(NotFoundException::new));
+        found(EntryPage.of(view, sequence)));
   }
 }

@@ -1,11 +1,8 @@
 package org.candour.web.cases.history;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -21,7 +18,7 @@ import org.candour.application.common.command.NoteCommand;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
@@ -31,9 +28,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The forms on the History tab for shared notes, and for the user's private notes and tasks. */
 @Path("p/{partnership}/cases/{reference}/notes")
-@Controller
-@RequestScoped
-public class NotesController extends AbstractController {
+public class NotesController extends AbstractPageController {
   private static final String SHARED_TEXT = "shared-text";
 
   @Inject NextTask nextTask;
@@ -79,7 +74,7 @@ public class NotesController extends AbstractController {
   }
 
   private CaseOverviewService.CaseHistory openHistory() {
-    return caseOverviewService.history(user(), reference).orElseThrow(NotFoundException::new);
+    return found(caseOverviewService.history(user(), reference));
   }
 
   private Response save(CaseView view, PrivateNoteForm note, FormFlow flow) {

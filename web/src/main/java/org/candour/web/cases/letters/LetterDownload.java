@@ -1,6 +1,5 @@
 package org.candour.web.cases.letters;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -20,14 +19,12 @@ import org.candour.web.common.AbstractController;
  */
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/letters/{letter: national|agency|referrer}")
-@RequestScoped
 public class LetterDownload extends AbstractController {
   @Inject LetterService letterService;
 
   @GET
   @Heavy
   public Response letter(
-      @PathParam("review") String review,
       @PathParam("letter") String letter,
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("referral") @DefaultValue("") String referral,

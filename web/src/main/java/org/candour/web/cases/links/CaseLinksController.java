@@ -1,10 +1,7 @@
 package org.candour.web.cases.links;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -15,17 +12,14 @@ import org.candour.application.cases.links.LinkedCase;
 import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.domain.form.Option;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Lists the cases that are linked to a case, and links or unlinks one. */
 @Path("p/{partnership}/cases/{reference}/links")
-@Controller
-@RequestScoped
-public class CaseLinksController extends AbstractController {
+public class CaseLinksController extends AbstractPageController {
   @Inject CaseLinkService caseLinkService;
 
   /** View model of the page. It has no reasons if no more links can be made. */
@@ -71,22 +65,19 @@ public class CaseLinksController extends AbstractController {
   }
 
   private CaseLinkService.Links open() {
-    return caseLinkService.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(caseLinkService.view(user(), reference));
   }
 
   private static FormFlow flow(CaseLinkService.Links links) {
     CaseView view = links.view();
     require(LinkedCase.canUnlink(view));
     return FormFlow.of(
+        "cases/links.vm",
+        CaseHeader.subpage(view, "Related cases"),
         form ->
-            new FormPage(
-                "cases/links.vm",
-                CaseHeader.subpage(view, "Related cases"),
-                new View(
-                    CaseHeader.of(view, "/links"),
-                    LinkedCaseLine.all(links.cases(), view.caller()),
-                    LinkedCase.canLink(view)
-                        ? CaseLinkControls.reasons(view.caller())
-                        : List.of())));
+            new View(
+                CaseHeader.of(view, "/links"),
+                LinkedCaseLine.all(links.cases(), view.caller()),
+                LinkedCase.canLink(view) ? CaseLinkControls.reasons(view.caller()) : List.of()));
   }
 }

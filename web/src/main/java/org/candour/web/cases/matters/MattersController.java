@@ -1,11 +1,8 @@
 package org.candour.web.cases.matters;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -28,7 +25,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -47,9 +44,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Shows a register, and opens a matter in it. */
 @Path("p/{partnership}/business/{register}")
-@Controller
-@RequestScoped
-public class MattersController extends AbstractController {
+public class MattersController extends AbstractPageController {
   @Inject MatterService matterService;
   @Inject PageClock clock;
 
@@ -61,8 +56,7 @@ public class MattersController extends AbstractController {
       @PathParam("register") String type,
       @QueryParam("which") @DefaultValue("open") String which,
       @QueryParam("page") @DefaultValue("1") String page) {
-    MatterRegister register =
-        matterService.register(user(), type).orElseThrow(NotFoundException::new);
+    MatterRegister register = found(matterService.register(user(), type));
     int number = page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1;
     return PageResponses.show(
         "matters/register.vm",
@@ -147,11 +141,7 @@ public class MattersController extends AbstractController {
   }
 
   private static ReviewType type(Caller caller, String id) {
-    return caller
-        .framework()
-        .pathway(id)
-        .filter(ReviewType::isMatter)
-        .orElseThrow(NotFoundException::new);
+    return found(caller.framework().pathway(id).filter(ReviewType::isMatter));
   }
 
   private static Link business(Caller caller) {

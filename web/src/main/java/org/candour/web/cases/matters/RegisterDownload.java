@@ -1,9 +1,7 @@
 package org.candour.web.cases.matters;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
@@ -16,17 +14,13 @@ import org.candour.web.common.AbstractController;
 
 /** Downloads a register as a spreadsheet. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/business/{register}/spreadsheet")
-@RequestScoped
 public class RegisterDownload extends AbstractController {
   @Inject MatterService matterService;
 
   @GET
   @RateLimited(RateLimit.EXPORT)
   public Response download(@PathParam("register") String type) {
-    return matterService
-        .register(user(), type)
-        .map(MatterRegister::spreadsheet)
-        .map(DownloadResponses::workbook)
-        .orElseThrow(NotFoundException::new);
+    return DownloadResponses.workbook(
+        found(matterService.register(user(), type).map(MatterRegister::spreadsheet)));
   }
 }

@@ -1,12 +1,8 @@
 package org.candour.web.cases.overview;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -33,7 +29,7 @@ import org.candour.web.cases.TaskLinks;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.cases.returns.ReturnsTab;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -42,9 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The pages of a case: its overview, steps, facts and administration. */
 @Path("p/{partnership}/cases/{reference}")
-@Controller
-@RequestScoped
-public class CaseController extends AbstractController {
+public class CaseController extends AbstractPageController {
   @Inject CaseOverviewService caseOverviewService;
   @Inject ListService listService;
   @Inject MatterService matterService;
@@ -54,8 +48,7 @@ public class CaseController extends AbstractController {
 
   @GET
   public Response show(@QueryParam("review") @Nullable String review) {
-    CaseOverviewService.CaseOverview overview =
-        caseOverviewService.view(user(), reference).orElseThrow(NotFoundException::new);
+    CaseOverviewService.CaseOverview overview = found(caseOverviewService.view(user(), reference));
     CaseView view = overview.view();
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
@@ -161,7 +154,7 @@ public class CaseController extends AbstractController {
   /** Redirects to the page where a due task is done, or to its status if it cannot be done yet. */
   @GET
   @Path("task/{review}/{step}")
-  public Response task(@PathParam("review") String review, @PathParam("step") String step) {
+  public Response task() {
     CaseView view = openCase();
     return view.toDeclare().isEmpty()
         ? PageResponses.redirectTo(new TaskLinks(view).url(review, step))

@@ -1,11 +1,8 @@
 package org.candour.web.cases.referral;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -15,13 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
@@ -31,11 +27,8 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Adds a waiting referral to a case. */
 @Path("p/{partnership}/referrals/{referral}/add")
-@Controller
-@RequestScoped
-public class AddReferralController extends AbstractController {
+public class AddReferralController extends AbstractPageController {
   @Inject ReferralInboxService inbox;
-  @Inject CaseService caseService;
 
   @PathParam("referral")
   String referral = "";
@@ -62,7 +55,7 @@ public class AddReferralController extends AbstractController {
 
   private Response withForm(
       String target, FormData data, Function<AddReferralForm, Response> action) {
-    PublicReferralView view = inbox.view(user(), referral).orElseThrow(NotFoundException::new);
+    PublicReferralView view = found(inbox.view(user(), referral));
     if (!view.canDecide()) {
       List<String> typed =
           data.carried().stream()
@@ -75,7 +68,7 @@ public class AddReferralController extends AbstractController {
           CaseHeader.page(view.caller(), "This referral is not waiting for your decision"),
           new Decided(ReferralUrls.referral(view.caller(), referral), typed));
     }
-    CaseView opened = caseService.view(user(), target).orElseThrow(NotFoundException::new);
+    CaseView opened = found(caseService.view(user(), target));
     return opened.toDeclare().isEmpty()
         ? action.apply(new AddReferralForm(referral, view.sent().orElseThrow(), opened))
         : CaseHeader.redirectToDeclarations(view.caller(), opened);

@@ -27,7 +27,6 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Asks what becomes of a referral's people when it joins a case, and about warnings. */
 public record AddReferralForm(String referral, SentReferral sent, CaseView target) {
@@ -127,11 +126,7 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
   FormFlow flow() {
     FormFlow flow =
         FormFlow.of(
-                form ->
-                    new FormPage(
-                        "cases/referral/add.vm",
-                        CaseHeader.subpage(target, "Add a referral"),
-                        this))
+                "cases/referral/add.vm", CaseHeader.subpage(target, "Add a referral"), form -> this)
             .controls(referred().stream().map(Person::place).toList())
             .controls(
                 Control.choice(

@@ -1,8 +1,6 @@
 package org.candour.web.cases.referral;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -12,7 +10,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.common.request.Caller;
@@ -22,7 +19,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -30,10 +27,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Refers an existing case for another review. Facts that are already known are not asked again. */
 @Path("p/{partnership}/cases/{reference}/reviews/open")
-@Controller
-@RequestScoped
-public class AnotherReviewController extends AbstractController {
-  @Inject CaseService caseService;
+public class AnotherReviewController extends AbstractPageController {
   @Inject ReferralDraftService drafts;
   @Inject FormDraftService caseDrafts;
   @Inject PageClock clock;

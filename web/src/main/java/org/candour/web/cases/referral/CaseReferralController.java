@@ -1,10 +1,7 @@
 package org.candour.web.cases.referral;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
@@ -19,15 +16,13 @@ import org.candour.application.cases.referral.SentReferral;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.HistoryItem;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 
 /** Shows one of a case's referrals in full. */
 @Path("p/{partnership}/cases/{reference}/referrals/{place}")
-@Controller
-@RequestScoped
-public class CaseReferralController extends AbstractController {
+public class CaseReferralController extends AbstractPageController {
   @Inject AttachmentService attachments;
 
   /** The referral, as far as the reader may see it. */
@@ -64,7 +59,7 @@ public class CaseReferralController extends AbstractController {
     if (!view.toDeclare().isEmpty()) {
       return CaseHeader.redirectToDeclarations(view.caller(), view);
     }
-    CaseReferral referral = view.referrals().find(place).orElseThrow(NotFoundException::new);
+    CaseReferral referral = found(view.referrals().find(place));
     return PageResponses.show(
         "cases/referral/read.vm",
         CaseHeader.subpage(view, "Referral"),

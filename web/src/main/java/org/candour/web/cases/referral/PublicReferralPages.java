@@ -21,7 +21,6 @@ import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Builds the pages of a public referral form that a signed-in referrer does not see. */
 public record PublicReferralPages(
@@ -77,11 +76,7 @@ public record PublicReferralPages(
             guidance());
     FormFlow flow =
         FormFlow.of(
-            form ->
-                new FormPage(
-                    "cases/referral/public-start.vm",
-                    Page.plain("Refer a case for review"),
-                    start));
+            "cases/referral/public-start.vm", Page.plain("Refer a case for review"), form -> start);
     return submitted && !start.topics().isEmpty()
         ? flow.reject(
             FormData.empty(),

@@ -1,8 +1,6 @@
 package org.candour.web.cases.referral;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
@@ -53,7 +51,6 @@ import org.jspecify.annotations.Nullable;
  * nobody's authority, and a draft is reached only with both its random URL and a SameSite cookie.
  */
 @Path("public/{partnership}/refer")
-@RequestScoped
 @PublicPage
 public class PublicReferralResource extends AbstractController {
   @Inject PublicReferralService referrals;
@@ -61,7 +58,6 @@ public class PublicReferralResource extends AbstractController {
   @Inject EmailAvailability email;
   @Inject RateLimiter limiter;
   @Inject TemplateRenderer templates;
-  @Inject HttpServletRequest request;
 
   @GET
   public Response start(

@@ -1,17 +1,13 @@
 package org.candour.web.cases.referral;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Set;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.application.cases.referral.SentReferral;
@@ -23,7 +19,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -41,9 +37,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  * that it declined.
  */
 @Path("p/{partnership}/referrals/{referral}")
-@Controller
-@RequestScoped
-public class ReceivedReferralController extends AbstractController {
+public class ReceivedReferralController extends AbstractPageController {
   private static final Control<String> ACTION =
       Control.choice(
           "do",
@@ -88,7 +82,6 @@ public class ReceivedReferralController extends AbstractController {
 
   @Inject ReferralInboxService inbox;
   @Inject ListService listService;
-  @Inject CaseService caseService;
   @Inject EmailAvailability email;
 
   @PathParam("referral")
@@ -148,9 +141,7 @@ public class ReceivedReferralController extends AbstractController {
       case "erase" -> new PublicReferralCommand.EraseReferral(referral, REASON.get(data));
       case "conflict", "end-conflict" ->
           new PublicReferralCommand.RecordReferralConflict(
-              referral,
-              PersonId.of(PERSON.get(data)).orElseThrow(NotFoundException::new),
-              data.is("do", "conflict"));
+              referral, found(PersonId.of(PERSON.get(data))), data.is("do", "conflict"));
       default ->
           new PublicReferralCommand.HoldReferral(
               referral,
@@ -186,7 +177,7 @@ public class ReceivedReferralController extends AbstractController {
   }
 
   private PublicReferralView open() {
-    return inbox.view(user(), referral).orElseThrow(NotFoundException::new);
+    return found(inbox.view(user(), referral));
   }
 
   private FormPage page(PublicReferralView view) {

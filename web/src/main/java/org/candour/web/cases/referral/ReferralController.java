@@ -1,22 +1,17 @@
 package org.candour.web.cases.referral;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.files.FileSize;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.files.ReferralFileStore;
@@ -29,7 +24,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.OptionCard;
@@ -43,10 +38,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Refers a new case: choose the review type, fill in its sections, check them and submit. */
 @Path("p/{partnership}/refer")
-@Controller
-@RequestScoped
-public class ReferralController extends AbstractController {
-  @Inject CaseService caseService;
+public class ReferralController extends AbstractPageController {
   @Inject ListService listService;
   @Inject ReferralDraftService drafts;
   @Inject PageClock clock;
@@ -116,8 +108,7 @@ public class ReferralController extends AbstractController {
   public Response upload(
       @PathParam("type") String type,
       @PathParam("draft") String draft,
-      @QueryParam("go") @DefaultValue("") String button,
-      @Context HttpServletRequest request) {
+      @QueryParam("go") @DefaultValue("") String button) {
     ReferralJourney journey = journey(type, draft);
     Optional<UploadedFormFile> file = UploadedFormFile.of(request);
     return file.filter(UploadedFormFile::tooLarge).isPresent()

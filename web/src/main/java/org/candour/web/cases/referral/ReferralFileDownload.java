@@ -1,6 +1,5 @@
 package org.candour.web.cases.referral;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -14,7 +13,6 @@ import org.candour.web.common.AbstractController;
 
 /** Downloads a file of a public referral. */
 @Path("p/{partnership}/referrals/{referral}/files/{file}")
-@RequestScoped
 public class ReferralFileDownload extends AbstractController {
   @Inject ReferralInboxService inbox;
   @Inject AttachmentService attachments;

@@ -1,11 +1,8 @@
 package org.candour.web.cases.referral;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -16,7 +13,7 @@ import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.records.privacy.PrivacyNoticeService;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -24,7 +21,6 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /**
@@ -32,9 +28,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  * or off.
  */
 @Path("p/{partnership}/referrals")
-@Controller
-@RequestScoped
-public class ReferralInboxController extends AbstractController {
+public class ReferralInboxController extends AbstractPageController {
   private static final Control<String> TURN =
       Control.choice("turn", List.of("on", "off"), "Select on or off");
   private static final Control<List<String>> SELECTED =
@@ -94,19 +88,16 @@ public class ReferralInboxController extends AbstractController {
 
   private ReferralInbox load(ReferralInbox.Filter filter, String page) {
     int number = page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1;
-    return inbox.list(user(), filter, number).orElseThrow(NotFoundException::new);
+    return found(inbox.list(user(), filter, number));
   }
 
   private FormFlow flow(ReferralInbox listed) {
     Page layout = Page.of(listed.caller(), MenuSection.SETTINGS, ReferralInboxPage.TITLE);
     return FormFlow.of(
+        "cases/referral/inbox.vm",
+        layout,
         form ->
-            new FormPage(
-                "cases/referral/inbox.vm",
-                layout,
-                ReferralInboxPage.of(
-                    listed,
-                    inbox.senders(listed),
-                    privacyNotices.find(user()).orElseThrow(NotFoundException::new))));
+            ReferralInboxPage.of(
+                listed, inbox.senders(listed), found(privacyNotices.find(user()))));
   }
 }

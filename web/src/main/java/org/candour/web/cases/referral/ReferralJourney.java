@@ -365,12 +365,11 @@ record ReferralJourney(ReferralChannel channel, ReferralForm blank, String id, I
   private FormFlow section(
       Optional<ReferralDraft> draft, ReferralOutline outline, ReferralStep step, String stage) {
     return FormFlow.of(
+        "cases/referral/section.vm",
+        layout(step.section().heading()),
         form ->
-            new FormPage(
-                "cases/referral/section.vm",
-                layout(step.section().heading()),
-                ReferralSectionPage.of(
-                    frame(draft), outline, step, stage.equals(CHANGE), form.errors())));
+            ReferralSectionPage.of(
+                frame(draft), outline, step, stage.equals(CHANGE), form.errors()));
   }
 
   private FormPage answersPage(

@@ -1,10 +1,6 @@
 package org.candour.web.cases.returns;
 
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.NotFoundException;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.function.Supplier;
 import org.candour.application.cases.CaseView;
@@ -29,23 +25,9 @@ public abstract class AbstractReturnController extends AbstractController {
   @Inject ReturnChangeService changes;
   @Inject ReturnsTab tab;
 
-  @Context
-  @SuppressWarnings("NullAway.Init")
-  HttpServletRequest request;
-
-  @PathParam("review")
-  String review = "";
-
-  @PathParam("step")
-  String step = "";
-
-  @PathParam("agency")
-  String agency = "";
-
   /** Returns the return, or responds 404 if the user does not know of it. */
   AgencyReturn find(CaseView view) {
-    return AgencyReturn.find(view.assessment(), review, step, agency)
-        .orElseThrow(NotFoundException::new);
+    return found(AgencyReturn.find(view.assessment(), review, step, agency));
   }
 
   /** Runs one of the business unit's commands, and returns to the Returns tab. */

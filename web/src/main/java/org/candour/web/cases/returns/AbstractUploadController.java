@@ -1,7 +1,6 @@
 package org.candour.web.cases.returns;
 
 import jakarta.inject.Inject;
-import jakarta.ws.rs.NotFoundException;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnUploadService;
 import org.candour.application.cases.returns.ReturnView;
@@ -11,8 +10,6 @@ public abstract class AbstractUploadController extends AbstractReturnController 
   @Inject ReturnUploadService uploads;
 
   ReturnView open() {
-    return uploads
-        .view(user(), new ReturnLocator(reference, review, step, agency))
-        .orElseThrow(NotFoundException::new);
+    return found(uploads.view(user(), new ReturnLocator(reference, review, step, agency)));
   }
 }

@@ -1,24 +1,16 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.candour.application.assurance.audit.AuditView;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.returns.RequestReceipt;
@@ -31,7 +23,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
@@ -43,29 +35,19 @@ import org.candour.web.people.InvitationLinkPage;
 
 /** Requests returns from agencies, and chases those that are outstanding. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/agencies")
-@Controller
-@RequestScoped
-public class AgencyRequestController extends AbstractController {
+public class AgencyRequestController extends AbstractPageController {
 
   @Inject NextTask nextTask;
-  @Inject CaseService caseService;
   @Inject ReturnRequestService returnRequestService;
   @Inject OrganisationService organisationService;
   @Inject AccessService accessService;
   @Inject ReturnsTab tab;
 
-  @Context
-  @SuppressWarnings("NullAway.Init")
-  HttpServletRequest request;
-
-  @PathParam("review")
-  String review = "";
-
   /** Shows the request form. Chasing, and reading returns, are on the Returns tab. */
   @GET
-  public Response form(@Context UriInfo uri) {
+  public Response form() {
     CaseView view = open();
-    FormData query = new FormData(uri.getQueryParameters());
+    FormData query = query();
     RequestTarget target = target(view, query);
     if (!view.caller().canChangeCases() || !query.all("chase").isEmpty()) {
       return PageResponses.redirectTo(ReturnUrls.tab(view));
@@ -78,10 +60,7 @@ public class AgencyRequestController extends AbstractController {
         .show(
             TermsOfReview.addTo(
                 AgencyRequestForm.withContacts(
-                    organisationService
-                        .view(user())
-                        .orElseThrow(NotFoundException::new)
-                        .proposedContacts(view)),
+                    found(organisationService.view(user())).proposedContacts(view)),
                 view,
                 target));
   }
@@ -168,7 +147,7 @@ public class AgencyRequestController extends AbstractController {
 
   private FormPage requestPage(CaseView view, AgencyRequestForm form, List<FieldError> errors) {
     TenantUser user = view.caller().user();
-    DirectoryView directory = organisationService.view(user).orElseThrow(NotFoundException::new);
+    DirectoryView directory = found(organisationService.view(user));
     List<AgencyOption.Group> groups =
         new AgencyOptionsBuilder(
                 view,
@@ -184,10 +163,7 @@ public class AgencyRequestController extends AbstractController {
   }
 
   private RequestTarget target(CaseView view, FormData form) {
-    return RequestTarget.of(
-        view,
-        view.assessment().review(review).orElseThrow(NotFoundException::new),
-        form.text("step"));
+    return RequestTarget.of(view, found(view.assessment().review(review)), form.text("step"));
   }
 
   private CaseView open() {

@@ -1,11 +1,8 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -27,22 +24,19 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormPrefill;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Adds, edits and removes the entries of a return's chronology. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology")
-@Controller
-@RequestScoped
-public class ChronologyController extends AbstractController {
+public class ChronologyController extends AbstractPageController {
   /** The hidden field that holds the fingerprint of the entry being edited. */
   private static final String EDITED_ENTRY = "was";
 
@@ -54,15 +48,6 @@ public class ChronologyController extends AbstractController {
   private static final int MAX_ATTEMPTS = 4;
 
   @Inject ReturnService returnService;
-
-  @PathParam("review")
-  String review = "";
-
-  @PathParam("step")
-  String step = "";
-
-  @PathParam("agency")
-  String agency = "";
 
   @GET
   public Response list(@QueryParam("page") @DefaultValue("1") int page) {
@@ -187,13 +172,11 @@ public class ChronologyController extends AbstractController {
   }
 
   private ReturnView open() {
-    return returnService
-        .view(user(), new ReturnLocator(reference, review, step, agency))
-        .orElseThrow(NotFoundException::new);
+    return found(returnService.view(user(), new ReturnLocator(reference, review, step, agency)));
   }
 
   private DraftChronology openDraft() {
-    return DraftChronology.of(open()).orElseThrow(NotFoundException::new);
+    return found(DraftChronology.of(open()));
   }
 
   private static Optional<DraftChronology> unsent(ReturnView view) {
@@ -210,10 +193,8 @@ public class ChronologyController extends AbstractController {
 
   private static FormFlow flow(DraftChronology draft, int page, String edited) {
     return FormFlow.of(
-        form ->
-            new FormPage(
-                "returns/chronology.vm",
-                CaseHeader.subpage(draft.view().inCase(), draft.field().label()),
-                ChronologyPage.of(draft, page, edited, form.data(), form.errors())));
+        "returns/chronology.vm",
+        CaseHeader.subpage(draft.view().inCase(), draft.field().label()),
+        form -> ChronologyPage.of(draft, page, edited, form.data(), form.errors()));
   }
 }

@@ -1,11 +1,8 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
@@ -25,20 +22,14 @@ import org.candour.web.common.PageResponses;
  */
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology/workbook")
-@RequestScoped
 public class ChronologyDownload extends AbstractController {
   @Inject ReturnService returnService;
 
   @GET
   @Heavy
-  public Response workbook(
-      @PathParam("review") String review,
-      @PathParam("step") String step,
-      @PathParam("agency") String agency) {
+  public Response workbook() {
     ReturnView view =
-        returnService
-            .view(user(), new ReturnLocator(reference, review, step, agency))
-            .orElseThrow(NotFoundException::new);
+        found(returnService.view(user(), new ReturnLocator(reference, review, step, agency)));
     return DraftChronology.of(view)
         .map(draftChronology -> file(draftChronology.field(), draftChronology.wordedEntries()))
         .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));

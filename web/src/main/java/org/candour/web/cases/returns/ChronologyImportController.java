@@ -1,15 +1,9 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.cases.returns.ReturnLocator;
@@ -19,7 +13,7 @@ import org.candour.application.common.imports.ImportSource;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -31,21 +25,10 @@ import org.candour.web.common.imports.ImportPage;
 /** Imports a chronology from a spreadsheet or Word table. */
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology/sheet")
-@Controller
-@RequestScoped
-public class ChronologyImportController extends AbstractController {
+public class ChronologyImportController extends AbstractPageController {
   private static final String TITLE = "Import a chronology";
 
   @Inject ReturnService returnService;
-
-  @PathParam("review")
-  String review = "";
-
-  @PathParam("step")
-  String step = "";
-
-  @PathParam("agency")
-  String agency = "";
 
   @GET
   public Response choose() {
@@ -60,14 +43,14 @@ public class ChronologyImportController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response read(FormData form, @Context HttpServletRequest http) {
+  public Response read(FormData form) {
     ReturnView view = open();
     return flow(view)
         .map(
             flow ->
                 flow.submit(
                     form,
-                    UploadedFormFile.of(http),
+                    UploadedFormFile.of(request),
                     saved ->
                         PageResponses.redirectTo(flow.wording().back(), FlashMessage.CHRONOLOGY)))
         .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
@@ -94,8 +77,6 @@ public class ChronologyImportController extends AbstractController {
   }
 
   private ReturnView open() {
-    return returnService
-        .view(user(), new ReturnLocator(reference, review, step, agency))
-        .orElseThrow(NotFoundException::new);
+    return found(returnService.view(user(), new ReturnLocator(reference, review, step, agency)));
   }
 }

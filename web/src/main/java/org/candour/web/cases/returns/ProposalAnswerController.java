@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -25,13 +24,11 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The business unit's answer to an agency that asks for more time or proposes a colleague. */
 @Path(AbstractReturnController.PATH + "/proposals/{place: \\d{1,9}}")
 @Controller
-@RequestScoped
 public class ProposalAnswerController extends AbstractReturnController {
   private static final Control<String> ANSWER =
       Control.choice("answer", List.of("agree", "date", "decline"), "Select your answer");
@@ -100,15 +97,14 @@ public class ProposalAnswerController extends AbstractReturnController {
 
   static FormFlow flow(CaseView view, ReturnProposal proposal) {
     return FormFlow.of(
+            "returns/answer.vm",
+            CaseHeader.subpage(view, "Answer an agency’s request"),
             form ->
-                new FormPage(
-                    "returns/answer.vm",
-                    CaseHeader.subpage(view, "Answer an agency’s request"),
-                    new View(
-                        CaseHeader.name(view),
-                        ProposalCard.of(view, proposal),
-                        MeetingWarning.forAnyDate(view, proposal.of()),
-                        ReturnUrls.tab(view))))
+                new View(
+                    CaseHeader.name(view),
+                    ProposalCard.of(view, proposal),
+                    MeetingWarning.forAnyDate(view, proposal.of()),
+                    ReturnUrls.tab(view)))
         .controls(ANSWER, UNTIL, REASON);
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
@@ -39,7 +38,6 @@ import org.candour.web.people.organisations.OrganisationContactFields;
  */
 @Path(AbstractReturnController.PATH + "/change")
 @Controller
-@RequestScoped
 public class ReturnChangeController extends AbstractReturnController {
   private static final String CONTACT = "contact";
   private static final String DATE = "date";

@@ -1,18 +1,12 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +30,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -53,9 +47,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  * sent or withdrawn.
  */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return")
-@Controller
-@RequestScoped
-public class ReturnController extends AbstractController {
+public class ReturnController extends AbstractPageController {
   private static final FieldError UNSEEN_CHANGES =
       FieldError.input(
           "",
@@ -67,12 +59,6 @@ public class ReturnController extends AbstractController {
   @Inject ReturnService returnService;
   @Inject HomeService homeService;
   @Inject AttachmentService attachments;
-
-  @PathParam("review")
-  String review = "";
-
-  @PathParam("step")
-  String step = "";
 
   /** The page of a long chronology that has been sent. */
   @QueryParam("page")
@@ -100,12 +86,12 @@ public class ReturnController extends AbstractController {
   /** Shows the return, or with {@code nil} the confirmation of that nil return. */
   @GET
   @Path("{agency}")
-  public Response form(@PathParam("agency") String agency, @Context UriInfo uri) {
+  public Response form() {
     ReturnView view = open(agency);
     if (isAuditForm(view)) {
       return PageResponses.redirectTo(CaseHeader.url(view.inCase().caller(), reference) + "/audit");
     }
-    FormData query = new FormData(uri.getQueryParameters());
+    FormData query = query();
     Optional<Option> nilReturn = new ReturnForm(view, FormData.empty()).nilReturn(query.text(NIL));
     if (nilReturn.isPresent() && view.sent().isEmpty()) {
       return FormFlow.of(form -> nilPage(view, nilReturn.get())).show();
@@ -131,7 +117,7 @@ public class ReturnController extends AbstractController {
   @POST
   @Path("{agency}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(@PathParam("agency") String agency, FormData data) {
+  public Response write(FormData data) {
     ReturnView view = open(agency);
     ReturnForm form = new ReturnForm(view, data);
     if (!data.text(NIL).isEmpty()) {
@@ -253,9 +239,7 @@ public class ReturnController extends AbstractController {
   }
 
   private ReturnView open(String agency) {
-    return returnService
-        .view(user(), new ReturnLocator(reference, review, step, agency))
-        .orElseThrow(NotFoundException::new);
+    return found(returnService.view(user(), new ReturnLocator(reference, review, step, agency)));
   }
 
   private ReturnForm reload(ReturnForm form) {
@@ -292,9 +276,9 @@ public class ReturnController extends AbstractController {
 
   private List<FileView> files(ReturnView view) {
     FilesView all =
-        attachments
-            .list(view.inCase().caller().user(), new AttachmentTarget.InCase(reference))
-            .orElseThrow(NotFoundException::new);
+        found(
+            attachments.list(
+                view.inCase().caller().user(), new AttachmentTarget.InCase(reference)));
     return all.files().stream()
         .filter(file -> file.of().equals(Optional.of(new ReviewStepKey(review, step))))
         .filter(file -> file.agency().equals(Optional.of(view.locator().agency())))

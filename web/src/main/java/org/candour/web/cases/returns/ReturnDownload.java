@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
@@ -11,7 +10,6 @@ import org.candour.http.Heavy;
 
 /** Downloads a return as a PDF. It renders no page, so it is not an MVC controller. */
 @Path(AbstractReturnController.PATH + "/download")
-@RequestScoped
 public class ReturnDownload extends AbstractReturnController {
   @GET
   @Heavy

@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -25,13 +24,11 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The forms on which an agency's contact asks for more time, or proposes a colleague. */
 @Path(AbstractReturnController.PATH + "/{proposal: more-time|colleague}")
 @Controller
-@RequestScoped
 public class ReturnProposalController extends AbstractReturnController {
   private static final Control<LocalDate> UNTIL =
       Control.date("until", "The date").required("Enter the date you can send it by");
@@ -109,18 +106,14 @@ public class ReturnProposalController extends AbstractReturnController {
                 : "");
     return isForMoreTime()
         ? FormFlow.of(
-                form ->
-                    new FormPage(
-                        "returns/more-time.vm",
-                        CaseHeader.subpage(view, "Ask for more time"),
-                        model))
+                "returns/more-time.vm",
+                CaseHeader.subpage(view, "Ask for more time"),
+                form -> model)
             .controls(UNTIL, REASON.required("Enter why you need more time"))
         : FormFlow.of(
-                form ->
-                    new FormPage(
-                        "returns/colleague.vm",
-                        CaseHeader.subpage(view, "Pass to a colleague"),
-                        model))
+                "returns/colleague.vm",
+                CaseHeader.subpage(view, "Pass to a colleague"),
+                form -> model)
             .controls(NAME, EMAIL, TELEPHONE, REASON);
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
@@ -30,13 +29,11 @@ import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The two pages on which an agency or the business unit uploads a return and checks it. */
 @Path(AbstractReturnController.PATH + "/upload")
 @Controller
-@RequestScoped
 public class ReturnUploadController extends AbstractUploadController {
   /** About the most that an email can carry. */
   private static final int MAX_BYTES = 25 * 1024 * 1024;
@@ -138,11 +135,9 @@ public class ReturnUploadController extends AbstractUploadController {
 
   static FormFlow fileFlow(ReturnView view) {
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "returns/upload.vm",
-                    CaseHeader.subpage(view.inCase(), "Upload a return"),
-                    UploadPage.of(view, UnsavedAnswer.in(view, form.data()))))
+            "returns/upload.vm",
+            CaseHeader.subpage(view.inCase(), "Upload a return"),
+            form -> UploadPage.of(view, UnsavedAnswer.in(view, form.data())))
         .refusalsAt(view.sent().isEmpty() ? FILE : "");
   }
 }

@@ -1,13 +1,9 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -16,15 +12,13 @@ import org.candour.application.cases.returns.CaseReturns;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReturnUrls;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormFlow;
 
 /** The Returns tab of a case, for the users who read a review in full. */
 @Path("p/{partnership}/cases/{reference}/returns")
-@Controller
-@RequestScoped
-public class ReturnsController extends AbstractController {
+public class ReturnsController extends AbstractPageController {
   @Inject ReturnsTab tab;
 
   @GET
@@ -39,17 +33,13 @@ public class ReturnsController extends AbstractController {
   /** Opens one return. An agency that sees no other is sent to the page of its own. */
   @GET
   @Path("{review}/{step}/{agency}")
-  public Response read(
-      @PathParam("review") String review,
-      @PathParam("step") String step,
-      @PathParam("agency") String agency,
-      @QueryParam("page") @DefaultValue("1") int page) {
+  public Response read(@QueryParam("page") @DefaultValue("1") int page) {
     CaseReturns returns = tab.open(user(), reference);
     CaseView view = returns.view();
     if (!view.toDeclare().isEmpty()) {
       return PageResponses.redirectTo(CaseHeader.url(view));
     }
-    AgencyReturn found = returns.find(review, step, agency).orElseThrow(NotFoundException::new);
+    AgencyReturn found = found(returns.find(review, step, agency));
     if (!view.reads(review)) {
       require(view.caller().agencies().contains(agency));
       return PageResponses.redirectTo(ReturnUrls.form(view, found));

@@ -1,7 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -19,7 +17,7 @@ import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReturnUrls;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Pager;
 
@@ -28,9 +26,7 @@ import org.candour.web.common.Pager;
  * current return is shown with the return instead.
  */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology")
-@Controller
-@RequestScoped
-public class SentChronologyController extends AbstractController {
+public class SentChronologyController extends AbstractPageController {
   private static final int SIZE = 250;
 
   /** View model of one page of the chronology. */

@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -17,7 +16,6 @@ import org.candour.web.common.PageResponses;
  * an MVC controller.
  */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology/workbook")
-@RequestScoped
 public class SentChronologyDownload extends AbstractController {
 
   @GET

@@ -29,7 +29,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormPrefill;
 
 /**
@@ -51,11 +50,9 @@ record UploadCheckForm(ReturnUpload upload, Respondents respondents, boolean sen
     ReturnView view = upload.view();
     FormFlow flow =
         FormFlow.of(
-            form ->
-                new FormPage(
-                    "returns/upload-check.vm",
-                    CaseHeader.subpage(view.inCase(), "Check an uploaded return"),
-                    UploadCheckPage.of(this, form)));
+            "returns/upload-check.vm",
+            CaseHeader.subpage(view.inCase(), "Check an uploaded return"),
+            form -> UploadCheckPage.of(this, form));
     if (view.isOnBehalf()) {
       flow.controls(SENDER, RECEIVED).refusalAt("happened", RECEIVED.name());
     }

@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -12,7 +11,6 @@ import org.candour.web.common.PageResponses;
 
 /** Downloads a file that is being checked. It renders no page, so it is not an MVC controller. */
 @Path(AbstractReturnController.PATH + "/upload/file")
-@RequestScoped
 public class UploadedFileDownload extends AbstractUploadController {
   @GET
   public Response download(@QueryParam("upload") @DefaultValue("") String token) {

@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -9,7 +8,6 @@ import org.candour.http.DownloadResponses;
 
 /** Downloads a request's blank Word form. It renders no page, so it is not an MVC controller. */
 @Path(AbstractReturnController.PATH + "/form")
-@RequestScoped
 public class WordFormDownload extends AbstractUploadController {
   @GET
   public Response download() {

@@ -1,19 +1,14 @@
 package org.candour.web.cases.steps;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.domain.form.Option;
@@ -26,20 +21,17 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.DelayCard;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Records, reviews or ends the delay of a review. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/delay")
-@Controller
-@RequestScoped
-public class DelayController extends AbstractController {
+public class DelayController extends AbstractPageController {
   private static final String SELECT_CAUSE = "Select what is holding up the review";
   private static final Control<DelayKind> CAUSE =
       Control.choice("cause", List.of(DelayKind.values()), DelayKind::name, SELECT_CAUSE)
@@ -55,19 +47,18 @@ public class DelayController extends AbstractController {
       Control.date("ended", "The end of the delay").required("Enter the date the delay ended");
 
   @Inject NextTask nextTask;
-  @Inject CaseService caseService;
 
   public record View(
       String caption, String title, String action, String back, boolean open, List<Option> kinds) {}
 
   @GET
-  public Response form(@PathParam("review") String review) {
+  public Response form() {
     return flow(openCase(), review).show();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(@PathParam("review") String review, FormData sent) {
+  public Response save(FormData sent) {
     CaseView view = openCase();
     return nextTask.after(
         user(),
@@ -84,7 +75,7 @@ public class DelayController extends AbstractController {
 
   @GET
   @Path("end")
-  public Response endForm(@PathParam("review") String review) {
+  public Response endForm() {
     CaseView view = openCase();
     return endFlow(view, review)
         .show(FormData.empty().with(ENDED.name(), LondonTime.dayOf(view.assessment().about())));
@@ -92,7 +83,7 @@ public class DelayController extends AbstractController {
 
   @POST
   @Path("end")
-  public Response end(@PathParam("review") String review, FormData data) {
+  public Response end(FormData data) {
     CaseView view = openCase();
     return nextTask.after(
         user(),
@@ -150,7 +141,7 @@ public class DelayController extends AbstractController {
   }
 
   private static ReviewStatus reviewIn(CaseView view, String id) {
-    return view.assessment().review(id).filter(view::canDelay).orElseThrow(NotFoundException::new);
+    return found(view.assessment().review(id).filter(view::canDelay));
   }
 
   private static FormFlow page(CaseView view, ReviewStatus review, String template, String title) {
@@ -164,7 +155,7 @@ public class DelayController extends AbstractController {
             Stream.of(DelayKind.values())
                 .map(kind -> new Option(kind.name(), kind.label()))
                 .toList());
-    return FormFlow.of(form -> new FormPage(template, CaseHeader.subpage(view, title), page));
+    return FormFlow.of(template, CaseHeader.subpage(view, title), form -> page);
   }
 
   private static String overview(CaseView view, String review) {

@@ -1,19 +1,16 @@
 package org.candour.web.cases.steps;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -25,11 +22,8 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  * entry.
  */
 @Path("p/{partnership}/cases/{reference}/facts")
-@Controller
-@RequestScoped
-public class FactsController extends AbstractController {
+public class FactsController extends AbstractPageController {
   @Inject NextTask nextTask;
-  @Inject CaseService caseService;
 
   /**
    * View model of the form.

@@ -1,16 +1,12 @@
 package org.candour.web.cases.steps;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CorrectionCommand;
@@ -18,7 +14,7 @@ import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
@@ -28,9 +24,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Lets a user confirm or dispute what was recorded of a meeting. */
 @Path("p/{partnership}/cases/{reference}/history/{place}/meeting")
-@Controller
-@RequestScoped
-public class RecordConfirmationController extends AbstractController {
+public class RecordConfirmationController extends AbstractPageController {
   /** A user who confirms the record chooses that it is right. */
   private static final Map<String, Answer> ANSWERS =
       Map.of(
@@ -47,7 +41,6 @@ public class RecordConfirmationController extends AbstractController {
   private static final Control<String> TEXT = Control.narrative("text", "The reason");
 
   @Inject NextTask nextTask;
-  @Inject CaseService caseService;
 
   @PathParam("place")
   long sequence;
@@ -86,6 +79,6 @@ public class RecordConfirmationController extends AbstractController {
     return new FormPage(
         "cases/steps/recorded.vm",
         CaseHeader.subpage(view, "Confirm the record of the meeting"),
-        RecordConfirmationPage.of(view, sequence).orElseThrow(NotFoundException::new));
+        found(RecordConfirmationPage.of(view, sequence)));
   }
 }

@@ -1,9 +1,6 @@
 package org.candour.web.cases.steps;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -18,7 +15,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.learning.CaseLearning;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.files.AttachmentService;
@@ -50,7 +46,7 @@ import org.candour.web.cases.JointReviews;
 import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.cases.ReviewUrls;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -68,9 +64,7 @@ import org.candour.web.reviews.reports.ReportSummary;
 
 /** Serves the form for each action on a step of a review. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/{act}")
-@Controller
-@RequestScoped
-public class StepController extends AbstractController {
+public class StepController extends AbstractPageController {
 
   /** The action that completes a duty. */
   private static final String DO = "do";
@@ -84,20 +78,10 @@ public class StepController extends AbstractController {
   @Inject NextTask nextTask;
   @Inject AuditService auditService;
   @Inject ReportService reportService;
-  @Inject CaseService caseService;
   @Inject NoticeService noticeService;
   @Inject EmailAvailability email;
   @Inject AccessService accessService;
   @Inject AttachmentService attachments;
-  @Inject HttpServletRequest request;
-
-  /** The review id; empty for a duty of the case itself. */
-  @PathParam("review")
-  @DefaultValue(ReviewType.OF_CASE)
-  String review = ReviewType.OF_CASE;
-
-  @PathParam("step")
-  String step = "";
 
   @PathParam("act")
   String act = "";
@@ -399,9 +383,9 @@ public class StepController extends AbstractController {
     String address = caseUrl(view);
     return ConcurrentEditNotice.isDoubleSubmit(view, reviewStepKey, formData)
         ? PageResponses.redirectTo(address, FlashMessage.RECORDED)
-        : ConcurrentEditNotice.page(
-                CaseHeader.subpage(view, "Done already"), view, reviewStepKey, address, formData)
-            .orElseThrow(NotFoundException::new);
+        : found(
+            ConcurrentEditNotice.page(
+                CaseHeader.subpage(view, "Done already"), view, reviewStepKey, address, formData));
   }
 
   private String caseUrl(CaseView view) {

@@ -1,7 +1,5 @@
 package org.candour.web.cases.underway;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -10,7 +8,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -20,9 +18,7 @@ import org.candour.web.reviews.commission.ReviewerPanel;
 
 /** Confirms that a review already under way was added, and offers what comes next. */
 @Path("p/{partnership}/cases/{reference}/added")
-@Controller
-@RequestScoped
-public class ReviewAddedController extends AbstractController {
+public class ReviewAddedController extends AbstractPageController {
 
   /** View model of the confirmation. */
   public record View(

@@ -1,11 +1,8 @@
 package org.candour.web.cases.underway;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -22,7 +19,7 @@ import org.candour.engine.underway.UnderWayCase;
 import org.candour.engine.underway.UnderWayOutline;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -37,9 +34,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Adds a review that began outside the service, on one page. */
 @Path("p/{partnership}/under-way")
-@Controller
-@RequestScoped
-public class UnderWayController extends AbstractController {
+public class UnderWayController extends AbstractPageController {
   private static final String TITLE = "Add a review already under way";
 
   @Inject UnderWayService underWayService;
@@ -70,9 +65,7 @@ public class UnderWayController extends AbstractController {
     FormData data =
         from.isEmpty()
             ? FormData.empty()
-            : PastReviewPrefill.of(
-                historyService.view(user(), from).orElseThrow(NotFoundException::new).review(),
-                outline);
+            : PastReviewPrefill.of(found(historyService.view(user(), from)).review(), outline);
     return flow(caller, read(outline, data), false).show(data);
   }
 
@@ -99,8 +92,7 @@ public class UnderWayController extends AbstractController {
   }
 
   private FormFlow flow(Caller caller, UnderWayForm form, boolean workedOut) {
-    UnderWayCase preview =
-        underWayService.preview(user(), form.command()).orElseThrow(NotFoundException::new);
+    UnderWayCase preview = found(underWayService.preview(user(), form.command()));
     return FormFlow.of(
             view -> {
               Optional<ForecastCard> forecast =
@@ -135,7 +127,7 @@ public class UnderWayController extends AbstractController {
   }
 
   private static UnderWayOutline outline(Caller caller, String type) {
-    return UnderWayOutline.of(caller.framework(), type).orElseThrow(NotFoundException::new);
+    return found(UnderWayOutline.of(caller.framework(), type));
   }
 
   private static Page layout(Caller caller) {

@@ -1,10 +1,7 @@
 package org.candour.web.common.disclosure;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -15,21 +12,18 @@ import org.candour.application.common.disclosure.ReferredTextService;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The business unit's list of shared text that may identify a person. */
 @Path("p/{partnership}/text-to-check")
-@Controller
-@RequestScoped
-public class ReferredTextController extends AbstractController {
+public class ReferredTextController extends AbstractPageController {
   private static final String TITLE = "Shared text to check";
 
   @Inject ReferredTextService referredTextService;
@@ -90,12 +84,10 @@ public class ReferredTextController extends AbstractController {
 
   private FormFlow flow(Caller caller) {
     Page layout = Page.of(caller, MenuSection.WORK, TITLE);
-    return FormFlow.of(form -> new FormPage("disclosure/list.vm", layout, listPage()));
+    return FormFlow.of("disclosure/list.vm", layout, form -> listPage());
   }
 
   private ListPage listPage() {
-    return new ListPage(
-        Urls.of("p", partnership),
-        referredTextService.list(user()).orElseThrow(NotFoundException::new));
+    return new ListPage(Urls.of("p", partnership), found(referredTextService.list(user())));
   }
 }

@@ -66,6 +66,11 @@ public final class FormFlow {
     return new FormFlow(page);
   }
 
+  /** Starts a flow whose template and layout do not depend on what was entered. */
+  public static FormFlow of(String template, Page layout, Function<FormView, Object> view) {
+    return of(form -> new FormPage(template, layout, view.apply(form)));
+  }
+
   public FormFlow controls(Control<?>... controls) {
     return controls(List.of(controls));
   }

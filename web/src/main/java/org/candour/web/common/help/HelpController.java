@@ -1,24 +1,19 @@
 package org.candour.web.common.help;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
 
 /** Serves the user guide. It holds no partnership's data, so it needs no sign-in. */
 @Path("help")
-@Controller
-@RequestScoped
 @PublicPage
-public class HelpController extends AbstractController {
+public class HelpController extends AbstractPageController {
   /** Keeps the released URLs of guides that are now part of another. */
   private static final Map<String, String> MERGED =
       Map.of("scrutineer", "/help/scrutiny", "word-returns", "/help/returns#returns-in-word");
@@ -35,7 +30,7 @@ public class HelpController extends AbstractController {
     if (merged != null) {
       return PageResponses.redirectTo(merged);
     }
-    HelpPage help = HelpPage.of(topic).orElseThrow(NotFoundException::new);
+    HelpPage help = found(HelpPage.of(topic));
     return PageResponses.show("help/help.vm", Page.plain(help.title()), help);
   }
 }

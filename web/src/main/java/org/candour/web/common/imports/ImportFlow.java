@@ -17,7 +17,6 @@ import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /**
  * The steps of an import: upload, preview as often as the user changes the choices, then save.
@@ -88,14 +87,12 @@ public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page 
   }
 
   private FormFlow uploadFlow() {
-    return FormFlow.of(form -> new FormPage(TEMPLATE, layout, new ImportPage(wording, List.of())));
+    return FormFlow.of(TEMPLATE, layout, form -> new ImportPage(wording, List.of()));
   }
 
   private FormFlow previewFlow(String fileName, TableFile file, ImportPreview<?> preview) {
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    TEMPLATE, layout, ImportPage.preview(wording, fileName, file, preview)))
+            TEMPLATE, layout, form -> ImportPage.preview(wording, fileName, file, preview))
         .refusals(
             reasons ->
                 withProblems(reasons.stream().map(reason -> FieldError.of(reason, "")), preview));

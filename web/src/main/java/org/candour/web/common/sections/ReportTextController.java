@@ -1,7 +1,5 @@
 package org.candour.web.common.sections;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -10,16 +8,14 @@ import org.candour.application.common.paste.PastedText;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.form.FieldKind;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 
 /** Converts pasted HTML for {@code static/editor.js}. It reads and stores no record. */
 @Path("report-text")
-@Controller
-@RequestScoped
-public class ReportTextController extends AbstractController {
+public class ReportTextController extends AbstractPageController {
   /** Word writes about a kilobyte of styles for each cell of a table. */
   private static final int LARGEST_PASTE = 3 * 1024 * 1024;
 

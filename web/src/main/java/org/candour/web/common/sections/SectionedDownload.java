@@ -1,7 +1,6 @@
 package org.candour.web.common.sections;
 
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -20,13 +19,13 @@ public abstract class SectionedDownload extends AbstractController {
   @Path("word")
   @Heavy
   public Response word() {
-    return DownloadResponses.word(paper().orElseThrow(NotFoundException::new));
+    return DownloadResponses.word(found(paper()));
   }
 
   @GET
   @Path("pdf")
   @Heavy
   public Response pdf() {
-    return DownloadResponses.pdf(paper().orElseThrow(NotFoundException::new));
+    return DownloadResponses.pdf(found(paper()));
   }
 }

@@ -1,8 +1,6 @@
 package org.candour.web.meetings.bodies;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -29,8 +27,6 @@ import org.candour.web.records.erasure.ErasureForm.Subject;
 
 /** Erases the note recorded with the completion of a standing duty. */
 @Path("p/{partnership}/duties/{duty}/{place: \\d{1,9}}/erase")
-@Controller
-@RequestScoped
 public class DutyNoteErasureController extends AbstractErasureController<Caller> {
   @Inject DutyService dutyService;
 
@@ -63,7 +59,7 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
   @Override
   protected ErasureForm buildForm(Caller caller, FormData formData) {
     BodyView view = StandingDutyController.view(dutyService, caller, duty);
-    RecurringDuty recurringDuty = view.duty(duty).orElseThrow(NotFoundException::new);
+    RecurringDuty recurringDuty = found(view.duty(duty));
     JournalEntry entry =
         Stream.concat(view.done().stream(), view.notCounted().stream())
             .filter(e -> e.sequence() == sequence)

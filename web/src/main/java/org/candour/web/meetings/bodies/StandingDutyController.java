@@ -1,8 +1,6 @@
 package org.candour.web.meetings.bodies;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
@@ -20,7 +18,7 @@ import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -35,9 +33,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Shows a standing duty, records that it was done, and withdraws such a record. */
 @Path("p/{partnership}/duties")
-@Controller
-@RequestScoped
-public class StandingDutyController extends AbstractController {
+public class StandingDutyController extends AbstractPageController {
   private static final Control<String> NOTE =
       Control.text(DutyEvent.DutyDone.NOTE)
           .required("Enter what was done and where the evidence can be found");
@@ -131,7 +127,7 @@ public class StandingDutyController extends AbstractController {
   }
 
   static FormFlow completionFlow(Caller caller, BodyView view, String id) {
-    RecurringDuty duty = view.duty(id).orElseThrow(NotFoundException::new);
+    RecurringDuty duty = found(view.duty(id));
     List<ReportPeriod> periods = periods(view, id);
     Completion model =
         new Completion(
@@ -151,8 +147,7 @@ public class StandingDutyController extends AbstractController {
                                 : ""))
                 .toList(),
             periods.stream().map(period -> new Option(period.id(), period.label())).toList());
-    return FormFlow.of(
-            form -> new FormPage("meetings/bodies/done.vm", subpage(caller, duty.name()), model))
+    return FormFlow.of("meetings/bodies/done.vm", subpage(caller, duty.name()), form -> model)
         .controls(periodControl(periods), NOTE)
         .acceptingPastEvent()
         .refusalAt("why", "why");
@@ -164,8 +159,7 @@ public class StandingDutyController extends AbstractController {
 
   private FormPage withdrawalPage(Caller caller, String duty, long sequence) {
     BodyView view = view(caller, duty);
-    DutyPanel panel =
-        DutyPanel.of(view.duty(duty).orElseThrow(NotFoundException::new), view, caller);
+    DutyPanel panel = DutyPanel.of(found(view.duty(duty)), view, caller);
     DutyPanel.Line line =
         panel.done().stream()
             .filter(done -> done.sequence() == sequence && !done.href().isEmpty())
@@ -186,9 +180,7 @@ public class StandingDutyController extends AbstractController {
     if (recurringDuty == null) {
       throw new NotFoundException();
     }
-    return dutyService
-        .of(caller.user(), recurringDuty.body().orElse(""))
-        .orElseThrow(NotFoundException::new);
+    return found(dutyService.of(caller.user(), recurringDuty.body().orElse("")));
   }
 
   private static String businessUrl(Caller caller) {

@@ -1,19 +1,15 @@
 package org.candour.web.meetings.business;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
@@ -23,21 +19,13 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Adds an item of ordinary business to a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/add-item")
-@Controller
-@RequestScoped
-public class AddItemController extends AbstractController {
+public class AddItemController extends AbstractPageController {
   private static final String TITLE = "Add an item";
   private static final Control<String> IN_PUBLIC =
       Control.choice(
           "inPublic", List.of("yes", "no"), "Select whether the item is public or exempt");
 
   @Inject BusinessService businessService;
-
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @GET
   public Response form() {
@@ -76,6 +64,6 @@ public class AddItemController extends AbstractController {
   }
 
   private BusinessView open() {
-    return businessService.view(user(), body, meeting).orElseThrow(NotFoundException::new);
+    return found(businessService.view(user(), body, meeting));
   }
 }

@@ -1,14 +1,10 @@
 package org.candour.web.meetings.business;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -19,7 +15,7 @@ import org.candour.application.reviews.publication.PublicationService;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
@@ -29,9 +25,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The page for a public meeting's stream, questions from the public and publication. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/public")
-@Controller
-@RequestScoped
-public class PublicPartController extends AbstractController {
+public class PublicPartController extends AbstractPageController {
   private static final Control<String> LINK = Control.text("link");
   private static final Control<String> ASKER = Control.text("asker");
   private static final Control<String> QUESTION = Control.text("question");
@@ -43,12 +37,6 @@ public class PublicPartController extends AbstractController {
 
   @Inject PublicationService publications;
   @Inject BusinessService businessService;
-
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @GET
   public Response show() {
@@ -119,13 +107,10 @@ public class PublicPartController extends AbstractController {
   }
 
   private BusinessService.Preview preview() {
-    return businessService.preview(user(), body, meeting).orElseThrow(NotFoundException::new);
+    return found(businessService.preview(user(), body, meeting));
   }
 
   private BusinessView open() {
-    return businessService
-        .view(user(), body, meeting)
-        .filter(BusinessView::meetsInPublic)
-        .orElseThrow(NotFoundException::new);
+    return found(businessService.view(user(), body, meeting).filter(BusinessView::meetsInPublic));
   }
 }

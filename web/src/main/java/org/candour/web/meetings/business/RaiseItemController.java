@@ -1,18 +1,14 @@
 package org.candour.web.meetings.business;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.FormData;
@@ -26,16 +22,11 @@ import org.candour.web.meetings.bodies.BodyPage;
  * Raises an item for a body's next meeting, which may be of a body that the user does not sit on.
  */
 @Path("p/{partnership}/bodies/{body}/raise")
-@Controller
-@RequestScoped
-public class RaiseItemController extends AbstractController {
+public class RaiseItemController extends AbstractPageController {
 
   private static final String TITLE = "Raise an item for the next meeting";
 
   @Inject BusinessService businessService;
-
-  @PathParam("body")
-  String body = "";
 
   @GET
   public Response form() {
@@ -54,8 +45,7 @@ public class RaiseItemController extends AbstractController {
   }
 
   private FormFlow flow() {
-    UpcomingBusiness upcoming =
-        businessService.upcoming(user(), body).orElseThrow(NotFoundException::new);
+    UpcomingBusiness upcoming = found(businessService.upcoming(user(), body));
     require(upcoming.mayRaise());
     return ItemForm.flow(() -> page(upcoming));
   }

@@ -1,10 +1,7 @@
 package org.candour.web.meetings.minutes;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -18,7 +15,7 @@ import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
@@ -31,19 +28,11 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Shows, edits, sends and confirms the minutes of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/minutes")
-@Controller
-@RequestScoped
-public class MinutesController extends AbstractController {
+public class MinutesController extends AbstractPageController {
   private static final Control<String> TEXT = Control.text("text");
   private static final Control<String> REASON = Control.text("reason");
 
   @Inject MinutesService minutesService;
-
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @GET
   public Response newest() {
@@ -58,8 +47,7 @@ public class MinutesController extends AbstractController {
 
   private static FormFlow flow(MinutesView view) {
     Page layout = MinutesPage.layout(view, MinutesPaper.title(view));
-    return FormFlow.of(form -> new FormPage("minutes/minutes.vm", layout, MinutesPage.of(view)))
-        .controls(REASON);
+    return FormFlow.of("minutes/minutes.vm", layout, form -> MinutesPage.of(view)).controls(REASON);
   }
 
   /** Sends, confirms or returns the minutes, according to the {@code do} field. */
@@ -149,7 +137,7 @@ public class MinutesController extends AbstractController {
   }
 
   private static MinutesPart part(MinutesView view, String id) {
-    return view.part(id).orElseThrow(NotFoundException::new);
+    return found(view.part(id));
   }
 
   /** Loads the draft version, responding with 404 if the user may not edit it. */
@@ -161,7 +149,7 @@ public class MinutesController extends AbstractController {
   }
 
   private MinutesView open(Optional<Integer> version) {
-    return minutesService.view(user(), body, meeting, version).orElseThrow(NotFoundException::new);
+    return found(minutesService.view(user(), body, meeting, version));
   }
 
   private Outcome<MinutesView> execute(FormData formData, MinutesCommand command) {

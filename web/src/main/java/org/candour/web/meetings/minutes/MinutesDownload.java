@@ -1,9 +1,7 @@
 package org.candour.web.meetings.minutes;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
@@ -19,15 +17,8 @@ import org.candour.web.common.AbstractController;
 @Path(
     "p/{partnership}/meetings/{body}/{meeting}/minutes/versions/{version: [0-9]{1,6}}/{form:"
         + " pdf|word}")
-@RequestScoped
 public class MinutesDownload extends AbstractController {
   @Inject MinutesService minutesService;
-
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @PathParam("version")
   int version;
@@ -37,10 +28,7 @@ public class MinutesDownload extends AbstractController {
   @Heavy
   public Response file(@PathParam("form") String form) {
     GeneratedPaper paper =
-        minutesService
-            .view(user(), body, meeting, Optional.of(version))
-            .map(MinutesPaper::of)
-            .orElseThrow(NotFoundException::new);
+        MinutesPaper.of(found(minutesService.view(user(), body, meeting, Optional.of(version))));
     return form.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper);
   }
 }

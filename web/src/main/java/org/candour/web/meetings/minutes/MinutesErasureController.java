@@ -1,9 +1,6 @@
 package org.candour.web.meetings.minutes;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import java.util.List;
@@ -11,7 +8,6 @@ import java.util.Optional;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesService;
@@ -30,27 +26,18 @@ import org.candour.web.records.erasure.ErasureForm.Subject;
  * source.
  */
 @Path("p/{partnership}/meetings/{body}/{meeting}/minutes/versions/{version: [0-9]{1,6}}/erase")
-@Controller
-@RequestScoped
 public class MinutesErasureController extends AbstractErasureController<MinutesView> {
   @Inject MinutesService minutesService;
-  @Inject MeetingService meetingService;
-
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @PathParam("version")
   int version;
 
   @Override
   protected MinutesView open() {
-    return minutesService
-        .view(user(), body, meeting, Optional.of(version))
-        .filter(MinutesView::canErase)
-        .orElseThrow(NotFoundException::new);
+    return found(
+        minutesService
+            .view(user(), body, meeting, Optional.of(version))
+            .filter(MinutesView::canErase));
   }
 
   @Override
@@ -76,7 +63,7 @@ public class MinutesErasureController extends AbstractErasureController<MinutesV
 
   @Override
   protected ErasureForm buildForm(MinutesView view, FormData formData) {
-    MinutesView.Sending sent = view.sent().orElseThrow(NotFoundException::new);
+    MinutesView.Sending sent = found(view.sent());
     String address = MinutesPage.version(MinutesPage.address(view), view.version());
     return new ErasureForm(
         new Subject(

@@ -1,7 +1,6 @@
 package org.candour.web.meetings.packs;
 
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -22,7 +21,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
@@ -33,8 +32,7 @@ import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Base controller that lists, creates and shows the packs of a meeting or a review. */
-@Controller
-public abstract class AbstractPacksController extends AbstractController {
+public abstract class AbstractPacksController extends AbstractPageController {
   @Inject PackService packs;
 
   /** The case whose task led here; empty if the user came from the meeting. */
@@ -72,7 +70,7 @@ public abstract class AbstractPacksController extends AbstractController {
   @Path("{number: [0-9]{1,6}}")
   @Heavy
   public Response show(@PathParam("number") int number, @QueryParam("progress") boolean progress) {
-    PackView view = packs.view(user(), target(), number).orElseThrow(NotFoundException::new);
+    PackView view = found(packs.view(user(), target(), number));
     PackPageLayout layout = layout(view);
     return layout.declareFirst().isEmpty()
         ? PageResponses.show(
@@ -103,12 +101,12 @@ public abstract class AbstractPacksController extends AbstractController {
       return noteFlow(number, formData.text("part"))
           .merge(formData, data -> saveNote(number, data));
     }
-    PackView view = packs.requestPdf(user(), target(), number).orElseThrow(NotFoundException::new);
+    PackView view = found(packs.requestPdf(user(), target(), number));
     return PageResponses.redirectTo(layout(view).address() + "/" + number + "?progress=true");
   }
 
   private FormFlow noteFlow(int number, String part) {
-    PackView view = packs.view(user(), target(), number).orElseThrow(NotFoundException::new);
+    PackView view = found(packs.view(user(), target(), number));
     PackPageLayout layout = layout(view);
 
     PackPage page = PackPage.of(view, layout, false, isUnsent(view, layout));
@@ -122,9 +120,7 @@ public abstract class AbstractPacksController extends AbstractController {
 
   private Response saveNote(int number, FormData data) {
     PackView view =
-        packs
-            .note(user(), target(), number, data.text("part"), data.text("note"))
-            .orElseThrow(NotFoundException::new);
+        found(packs.note(user(), target(), number, data.text("part"), data.text("note")));
     return PageResponses.redirectTo(layout(view).address() + "/" + number, FlashMessage.NOTED);
   }
 
@@ -156,15 +152,13 @@ public abstract class AbstractPacksController extends AbstractController {
   }
 
   PackListView openList() {
-    return packs.list(user(), target()).orElseThrow(NotFoundException::new);
+    return found(packs.list(user(), target()));
   }
 
   FormFlow listFlow(PackListView view) {
     PackPageLayout layout = layout(view);
     return FormFlow.of(
-        form ->
-            new FormPage(
-                "packs/packs.vm", layout.page(), PacksPage.of(view, layout, sending(form))));
+        "packs/packs.vm", layout.page(), form -> PacksPage.of(view, layout, sending(form)));
   }
 
   private static PackPageLayout layout(PackListView view) {

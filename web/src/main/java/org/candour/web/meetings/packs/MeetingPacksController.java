@@ -1,13 +1,9 @@
 package org.candour.web.meetings.packs;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
@@ -35,14 +31,7 @@ import org.candour.web.meetings.MeetingPage;
 
 /** Lists, creates, shows and sends the packs of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/packs")
-@Controller
-@RequestScoped
 public class MeetingPacksController extends AbstractPacksController {
-  @PathParam("body")
-  String body = "";
-
-  @PathParam("meeting")
-  String meeting = "";
 
   @Inject NextTask nextTask;
   @Inject EmailAvailability email;
@@ -118,6 +107,6 @@ public class MeetingPacksController extends AbstractPacksController {
   }
 
   private PackDispatch dispatch() {
-    return packs.dispatch(user(), target()).orElseThrow(NotFoundException::new);
+    return found(packs.dispatch(user(), target()));
   }
 }

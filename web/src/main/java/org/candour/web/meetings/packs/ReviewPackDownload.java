@@ -1,9 +1,7 @@
 package org.candour.web.meetings.packs;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
@@ -14,16 +12,13 @@ import org.candour.web.common.AbstractController;
 
 /** Downloads a review's pack as a PDF. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/packs/{number: [0-9]{1,6}}/pdf")
-@RequestScoped
 public class ReviewPackDownload extends AbstractController {
   @Inject PackService packs;
 
   /** Returns the parts of the pack that the caller may read. */
   @GET
-  public Response file(@PathParam("review") String review, @PathParam("number") int number) {
-    return packs
-        .open(user(), new PackTarget.OfReview(reference, review), number)
-        .map(DownloadResponses::pack)
-        .orElseThrow(NotFoundException::new);
+  public Response file(@PathParam("number") int number) {
+    return DownloadResponses.pack(
+        found(packs.open(user(), new PackTarget.OfReview(reference, review), number)));
   }
 }

@@ -1,21 +1,13 @@
 package org.candour.web.meetings.packs;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import java.util.Optional;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.web.common.form.FormView;
 
 /** The pack of a review. Once the review is on an agenda, this leads to the meeting's pack. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/packs")
-@Controller
-@RequestScoped
 public class ReviewPacksController extends AbstractPacksController {
-
-  @PathParam("review")
-  String review = "";
 
   @Override
   PackTarget target() {

@@ -1,18 +1,15 @@
 package org.candour.web.meetings.sitting;
 
 import jakarta.inject.Inject;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.FilesView;
 import org.candour.application.common.store.ReadKind;
-import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.BusinessView;
@@ -24,7 +21,7 @@ import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilt
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
@@ -44,7 +41,7 @@ import org.candour.web.meetings.decision.DecisionPage;
  * Shows a meeting's page and receives its one form. Whichever button is pressed, the attendance
  * table is saved first. A subclass then records what concerns its kind of item.
  */
-public abstract class AbstractMeetingController extends AbstractController {
+public abstract class AbstractMeetingController extends AbstractPageController {
   /** The name of the buttons that say what to record. */
   protected static final String BUTTON = "do";
 
@@ -54,22 +51,14 @@ public abstract class AbstractMeetingController extends AbstractController {
   private static final String OPEN_ITEM = "open";
   private static final String VERSION = "seen";
 
-  @Inject protected MeetingService meetingService;
   @Inject protected BusinessService businessService;
   @Inject private AccessService accessService;
   @Inject private ActionService actionService;
   @Inject private AttachmentService attachments;
-  @Inject private CaseService caseService;
 
   @Inject private PackService packs;
   @Inject private MeetingEmailWarning emailWarning;
   @Inject private PageClock clock;
-
-  @PathParam("body")
-  protected String body = "";
-
-  @PathParam("meeting")
-  protected String meeting = "";
 
   /** Returns the id of the item in the URL, or an empty string if it names none. */
   protected abstract String item();

@@ -1,10 +1,7 @@
 package org.candour.web.meetings.sitting;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -31,8 +28,6 @@ import org.candour.web.meetings.decision.DecisionForm;
 
 /** A meeting's page with a case open: its decision, interests and guests. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/items/{item}")
-@Controller
-@RequestScoped
 public class DecisionController extends AbstractMeetingController {
   private static final String NO_GUEST = "Select a person to invite";
   private static final Control<PersonId> GUEST =
@@ -92,11 +87,7 @@ public class DecisionController extends AbstractMeetingController {
       default ->
           nextTask.after(
               user(),
-              screen
-                  .openCase()
-                  .flatMap(screen.view()::label)
-                  .orElseThrow(NotFoundException::new)
-                  .reference(),
+              found(screen.openCase().flatMap(screen.view()::label)).reference(),
               () -> conclude(screen, data));
     };
   }
@@ -115,7 +106,7 @@ public class DecisionController extends AbstractMeetingController {
   }
 
   private Response conclude(MeetingScreen screen, FormData sent) {
-    DecisionForm form = decisionForm(screen).orElseThrow(NotFoundException::new);
+    DecisionForm form = found(decisionForm(screen));
     FormData data = form.withSuggestions(sent);
     FormFlow flow =
         flow(screen).requiredVersion(screen.view().tag()).eachRefusal(form::toFieldError);

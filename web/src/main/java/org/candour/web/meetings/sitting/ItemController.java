@@ -1,9 +1,6 @@
 package org.candour.web.meetings.sitting;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -30,8 +27,6 @@ import org.candour.web.meetings.business.MotionForm;
 
 /** A meeting's page with an item of ordinary business open: its motion, actions and outcome. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/business/{businessItem}")
-@Controller
-@RequestScoped
 public class ItemController extends AbstractMeetingController {
   private static final String WITHDRAW = "withdraw";
   private static final Control<ItemOutcome> OUTCOME =
@@ -227,10 +222,10 @@ public class ItemController extends AbstractMeetingController {
   }
 
   private BusinessView.Item item(BusinessView view) {
-    return view.item(id).orElseThrow(NotFoundException::new);
+    return found(view.item(id));
   }
 
   private BusinessView open() {
-    return businessService.view(user(), body, meeting).orElseThrow(NotFoundException::new);
+    return found(businessService.view(user(), body, meeting));
   }
 }

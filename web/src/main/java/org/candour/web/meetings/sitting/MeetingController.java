@@ -1,7 +1,5 @@
 package org.candour.web.meetings.sitting;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -31,8 +29,6 @@ import org.candour.web.meetings.RsvpPanel;
 
 /** The page of a meeting, open at its next item, and the forms that change the meeting itself. */
 @Path("p/{partnership}/meetings/{body}/{meeting}")
-@Controller
-@RequestScoped
 public class MeetingController extends AbstractMeetingController {
 
   @GET

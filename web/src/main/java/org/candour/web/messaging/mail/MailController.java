@@ -1,10 +1,7 @@
 package org.candour.web.messaging.mail;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -14,21 +11,18 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.messaging.mail.MailService;
 import org.candour.application.messaging.mail.MailView;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.eclipse.microprofile.config.Config;
 
 /** Manages the user's email preferences. For the business unit it also lists failed deliveries. */
 @Path("p/{partnership}/mail")
-@Controller
-@RequestScoped
-public class MailController extends AbstractController {
+public class MailController extends AbstractPageController {
   static final Control<Boolean> DAILY =
       Control.choice("how", List.of("each", "daily"), "Select how often you want emails")
           .map("daily"::equals)
@@ -74,14 +68,14 @@ public class MailController extends AbstractController {
   }
 
   private FormFlow flow(Caller caller) {
-    MailView view = mailService.view(user()).orElseThrow(NotFoundException::new);
+    MailView view = found(mailService.view(user()));
     String from =
         email.isEnabled(caller)
             ? config.getOptionalValue("candour.mail.from", String.class).orElse("")
             : "";
     MailPage page = MailPage.of(view, caller, from);
     Page layout = Page.of(caller, MenuSection.WORK, "Emails");
-    return FormFlow.of(form -> new FormPage("mail/mail.vm", layout, page))
+    return FormFlow.of("mail/mail.vm", layout, form -> page)
         .editing(FormData.empty().with(DAILY.name(), page.daily() ? "daily" : "each"));
   }
 }

@@ -1,10 +1,7 @@
 package org.candour.web.messaging.webhooks;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -14,7 +11,7 @@ import org.candour.application.common.command.WebhookCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.webhooks.WebhookService;
 import org.candour.application.messaging.webhooks.WebhooksView;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -23,7 +20,6 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -31,9 +27,7 @@ import org.eclipse.microprofile.config.Config;
  * with 404 to users outside the business unit.
  */
 @Path("p/{partnership}/callbacks")
-@Controller
-@RequestScoped
-public class WebhooksController extends AbstractController {
+public class WebhooksController extends AbstractPageController {
   private static final Control<String> ADDRESS = Control.text("address");
   private static final Control<List<String>> KINDS = Control.checkboxes("kinds");
 
@@ -91,15 +85,13 @@ public class WebhooksController extends AbstractController {
     Page page = Page.of(caller, MenuSection.SETTINGS, "Integrations");
     Page layout = page.withBreadcrumbs(Link.to("Emails", page.mail())).withBanner(banner);
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "webhooks/callbacks.vm",
-                    layout,
-                    WebhooksPage.of(view, caller, sends, kinds(form.data()))))
+            "webhooks/callbacks.vm",
+            layout,
+            form -> WebhooksPage.of(view, caller, sends, kinds(form.data())))
         .controls(ADDRESS, KINDS);
   }
 
   private WebhooksView open() {
-    return webhooks.view(user()).orElseThrow(NotFoundException::new);
+    return found(webhooks.view(user()));
   }
 }

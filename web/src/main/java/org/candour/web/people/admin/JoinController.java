@@ -1,14 +1,10 @@
 package org.candour.web.people.admin;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.people.admin.InvitationLinkService;
@@ -18,7 +14,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.http.OidcLogin;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -33,9 +29,7 @@ import org.candour.web.common.form.FormPage;
  * open links; the link is consumed by a sign-in that starts here, or by a POST.
  */
 @Path("join/{opened}/{secret}")
-@Controller
-@RequestScoped
-public class JoinController extends AbstractController {
+public class JoinController extends AbstractPageController {
   private static final int GONE = 410;
 
   @Inject InvitationLinkService invitationLinks;
@@ -52,7 +46,7 @@ public class JoinController extends AbstractController {
   @GET
   @PublicPage
   @RateLimited(RateLimit.SIGN_IN)
-  public Response show(@Context HttpServletRequest request) {
+  public Response show() {
     if (principal() == null) {
       return show(invitationLinks.find(id, secret), false);
     }
@@ -64,7 +58,7 @@ public class JoinController extends AbstractController {
 
   @POST
   @RateLimited(RateLimit.SIGN_IN)
-  public Response join(@Context HttpServletRequest request) {
+  public Response join() {
     PersonId person = account();
     InvitationDetails invited =
         invitationLinks.join(id, secret, person, profiles.of(person, request));

@@ -12,7 +12,6 @@ import org.candour.web.common.Page;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** The form that creates a partnership. A choice with a single option is selected automatically. */
 record NewPartnershipForm(TenantAdminService adminService) {
@@ -37,7 +36,7 @@ record NewPartnershipForm(TenantAdminService adminService) {
             adminService.parts(),
             agencies(),
             adminService.administratorPosts());
-    return FormFlow.of(form -> new FormPage("admin/open.vm", layout, choices))
+    return FormFlow.of("admin/open.vm", layout, form -> choices)
         .controls(NAME, REGION, COVERS, PERSON, AGENCY, POST);
   }
 

@@ -1,15 +1,11 @@
 package org.candour.web.people.admin;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.crypto.IssuedInvitationLink;
@@ -17,7 +13,7 @@ import org.candour.application.people.admin.OperatorAccessService;
 import org.candour.application.people.admin.TenantAdminService;
 import org.candour.application.people.admin.TenantSummary;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
@@ -30,9 +26,7 @@ import org.candour.web.people.InvitationLinkPage;
  * Lets the operator manage the partnerships of this installation. Responds with 404 to other users.
  */
 @Path("operator/partnerships")
-@Controller
-@RequestScoped
-public class OperatorController extends AbstractController {
+public class OperatorController extends AbstractPageController {
   /** The operator's start URL. */
   public static final String ADDRESS = "/operator/partnerships";
 
@@ -58,22 +52,19 @@ public class OperatorController extends AbstractController {
 
   @POST
   @Path("open")
-  public Response open(FormData data, @Context HttpServletRequest request) {
+  public Response open(FormData data) {
     NewPartnershipForm form = new NewPartnershipForm(adminService());
     return form.flow(subpage(CREATE_TITLE))
-        .submit(
-            data,
-            options -> form.adminService().open(form.toRequest(data)),
-            link -> link(link, request));
+        .submit(data, options -> form.adminService().open(form.toRequest(data)), this::link);
   }
 
   /** Issues a new invitation link, which invalidates the previous one. */
   @POST
   @Path("{opened}/link")
-  public Response reissueLink(@PathParam("opened") String id, @Context HttpServletRequest request) {
+  public Response reissueLink(@PathParam("opened") String id) {
     Outcome<IssuedInvitationLink> made = adminService().reissueLink(tenant(id).id());
     return made instanceof Outcome.Done<IssuedInvitationLink> done
-        ? link(done.result(), request)
+        ? link(done.result())
         : unchanged(made);
   }
 
@@ -84,7 +75,7 @@ public class OperatorController extends AbstractController {
     return PageResponses.redirectTo(ADDRESS);
   }
 
-  private Response link(IssuedInvitationLink link, HttpServletRequest request) {
+  private Response link(IssuedInvitationLink link) {
     return PageResponses.show(
         "admin/link.vm",
         subpage("Invitation link for " + link.name()),
@@ -135,7 +126,7 @@ public class OperatorController extends AbstractController {
   }
 
   private TenantAdminService adminService() {
-    return operating.adminServiceFor(account()).orElseThrow(NotFoundException::new);
+    return found(operating.adminServiceFor(account()));
   }
 
   private static Page subpage(String title) {

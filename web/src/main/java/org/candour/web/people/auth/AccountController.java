@@ -1,14 +1,11 @@
 package org.candour.web.people.auth;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
-import org.candour.application.people.partnerships.PartnershipService;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -16,10 +13,7 @@ import org.eclipse.microprofile.config.Config;
 
 /** Shows the user's roles in a partnership, with links to their settings. */
 @Path("p/{partnership}/account")
-@Controller
-@RequestScoped
-public class AccountController extends AbstractController {
-  @Inject PartnershipService partnershipService;
+public class AccountController extends AbstractPageController {
   @Inject Config config;
 
   @GET

@@ -1,21 +1,17 @@
 package org.candour.web.people.auth;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.people.auth.ActiveSession;
 import org.candour.application.people.auth.SessionService;
 import org.candour.http.SessionCookie;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -23,15 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the user's own active sessions and lets them end the others. */
 @Path("sessions")
-@Controller
-@RequestScoped
-public class ActiveSessionsController extends AbstractController {
+public class ActiveSessionsController extends AbstractPageController {
   private static final String ADDRESS = "/sessions";
 
   @Inject SessionService sessions;
 
   @GET
-  public Response list(@Context HttpServletRequest request) {
+  public Response list() {
     List<ActiveSession> all =
         SessionCookie.in(request).map(sessions::activeSessions).orElse(List.<ActiveSession>of());
     return PageResponses.show(
@@ -43,8 +37,7 @@ public class ActiveSessionsController extends AbstractController {
    * counts as success.
    */
   @POST
-  public Response end(
-      @FormParam("which") @Nullable String which, @Context HttpServletRequest request) {
+  public Response end(@FormParam("which") @Nullable String which) {
     Optional<String> handle = Optional.ofNullable(which).filter(w -> !w.isEmpty());
     SessionCookie.in(request).ifPresent(here -> sessions.endOtherSessions(here, handle));
     return PageResponses.redirectTo(ADDRESS, FlashMessage.SIGNED_OUT);

@@ -1,14 +1,10 @@
 package org.candour.web.people.auth;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.command.TenantUser;
@@ -17,7 +13,6 @@ import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PendingInvitationService;
 import org.candour.application.people.admin.OperatorAccessService;
-import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.TaskCounts;
@@ -25,7 +20,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.ScrutineerMenu;
@@ -39,10 +34,7 @@ import org.candour.web.people.admin.OperatorController;
  * users a choice. Any form saved when the user's session ended is offered first.
  */
 @Path("")
-@Controller
-@RequestScoped
-public class HomePageController extends AbstractController {
-  @Inject PartnershipService partnershipService;
+public class HomePageController extends AbstractPageController {
   @Inject HomeService homeService;
   @Inject ComparisonService comparisonService;
   @Inject OperatorAccessService operating;
@@ -52,8 +44,7 @@ public class HomePageController extends AbstractController {
   @Inject EmailAvailability email;
 
   @GET
-  public Response enter(
-      @QueryParam("later") @DefaultValue("") String later, @Context HttpServletRequest request) {
+  public Response enter(@QueryParam("later") @DefaultValue("") String later) {
     PersonId person = account();
     if (later.isEmpty() && !savedForms.of(person, request).isEmpty()) {
       return PageResponses.redirectTo(SavedFormsController.ADDRESS);

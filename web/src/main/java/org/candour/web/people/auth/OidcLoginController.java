@@ -1,15 +1,11 @@
 package org.candour.web.people.auth;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
@@ -29,7 +25,7 @@ import org.candour.http.RateLimited;
 import org.candour.http.Rejection;
 import org.candour.http.ScopeRefusedException;
 import org.candour.http.SecondFactorRequiredException;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
@@ -40,10 +36,8 @@ import org.jspecify.annotations.Nullable;
  * Handles the OpenID Connect sign-in flow: the redirect to the provider and the callback from it.
  */
 @Path("")
-@Controller
-@RequestScoped
 @PublicPage
-public class OidcLoginController extends AbstractController {
+public class OidcLoginController extends AbstractPageController {
   private static final Logger LOG = Logger.getLogger(OidcLoginController.class.getName());
 
   @Inject OidcLogin oidc;
@@ -73,7 +67,7 @@ public class OidcLoginController extends AbstractController {
   @GET
   @Path("sign-in/back")
   @RateLimited(RateLimit.SIGN_IN)
-  public Response handleCallback(@Context HttpServletRequest request) {
+  public Response handleCallback() {
     requireProvider();
     try {
       OidcLogin.LoginResult arrival =
@@ -135,9 +129,7 @@ public class OidcLoginController extends AbstractController {
   }
 
   private void requireProvider() {
-    if (!oidc.isConfigured()) {
-      throw new NotFoundException();
-    }
+    require(oidc.isConfigured());
   }
 
   private static PersonId person(OidcLogin.LoginResult arrival) throws LoginFailedException {

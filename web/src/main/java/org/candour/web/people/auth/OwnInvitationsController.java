@@ -1,31 +1,25 @@
 package org.candour.web.people.auth;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PendingInvitationService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.people.admin.AccountProfiles;
 
 /** Shows the invitations to the user's verified address, and emails their links again. */
 @Path("invitations")
-@Controller
-@RequestScoped
-public class OwnInvitationsController extends AbstractController {
+public class OwnInvitationsController extends AbstractPageController {
   static final String ADDRESS = "/invitations";
 
   @Inject PendingInvitationService invitations;
@@ -37,8 +31,7 @@ public class OwnInvitationsController extends AbstractController {
       List<PendingInvitationService.Pending> invitations, boolean canEmail, boolean sent) {}
 
   @GET
-  public Response show(
-      @QueryParam("sent") @DefaultValue("") String sent, @Context HttpServletRequest request) {
+  public Response show(@QueryParam("sent") @DefaultValue("") String sent) {
     List<PendingInvitationService.Pending> pending =
         invitations.find(profiles.of(account(), request));
     boolean canEmail =
@@ -51,7 +44,7 @@ public class OwnInvitationsController extends AbstractController {
 
   @POST
   @RateLimited(RateLimit.SIGN_IN)
-  public Response emailAgain(@Context HttpServletRequest request) {
+  public Response emailAgain() {
     boolean sent = email.hasServer() && invitations.emailAgain(profiles.of(account(), request));
     return PageResponses.redirectTo(sent ? ADDRESS + "?sent=yes" : ADDRESS);
   }

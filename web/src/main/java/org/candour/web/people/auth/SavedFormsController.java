@@ -1,16 +1,12 @@
 package org.candour.web.people.auth;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +18,7 @@ import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -36,9 +32,7 @@ import org.jspecify.annotations.Nullable;
  * discard.
  */
 @Path("kept")
-@Controller
-@RequestScoped
-public class SavedFormsController extends AbstractController {
+public class SavedFormsController extends AbstractPageController {
   static final String ADDRESS = "/kept";
 
   @Inject SavedForms savedForms;
@@ -47,8 +41,7 @@ public class SavedFormsController extends AbstractController {
   @Inject PartnershipService partnerships;
 
   @GET
-  public Response offer(
-      @QueryParam("to") @Nullable String to, @Context HttpServletRequest request) {
+  public Response offer(@QueryParam("to") @Nullable String to) {
     List<SavedForm> all = new ArrayList<>(savedForms.of(account(), request));
     all.addAll(drafts.of(account()));
     return all.isEmpty() && to != null
@@ -66,11 +59,9 @@ public class SavedFormsController extends AbstractController {
   @POST
   @Path("draft")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(FormData data, @Context HttpServletRequest request) {
+  public Response save(FormData data) {
     String resumeUrl =
-        FormBodyFilter.postedForm(request)
-            .flatMap(form -> formDrafts.save(account(), form))
-            .orElseThrow(NotFoundException::new);
+        found(FormBodyFilter.postedForm(request).flatMap(form -> formDrafts.save(account(), form)));
     return data.is(FormDrafts.SAVE_BUTTON, "yes")
         ? PageResponses.redirectTo(resumeUrl)
         : Response.noContent().build();

@@ -1,17 +1,13 @@
 package org.candour.web.people.auth;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +16,7 @@ import org.candour.http.DemoSignIns;
 import org.candour.http.OidcLogin;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
@@ -29,10 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves the sign-in page and, in demo mode, signs in as a demo user. */
 @Path("")
-@Controller
-@RequestScoped
 @PublicPage
-public class SignInController extends AbstractController {
+public class SignInController extends AbstractPageController {
   @Inject Instance<DemoSignIns> demoSignIns;
   @Inject OidcLogin oidc;
   @Inject BrowserSessionService sessions;
@@ -55,9 +49,7 @@ public class SignInController extends AbstractController {
   @Path("sign-in")
   @RateLimited(RateLimit.SIGN_IN)
   public Response signIn(
-      @FormParam("person") @Nullable String person,
-      @FormParam("to") @Nullable String to,
-      @Context HttpServletRequest request) {
+      @FormParam("person") @Nullable String person, @FormParam("to") @Nullable String to) {
     if (person == null || !demonstration().map(d -> d.isDemoUser(person)).orElse(false)) {
       throw new NotFoundException();
     }

@@ -1,20 +1,16 @@
 package org.candour.web.people.auth;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.people.auth.SessionService;
 import org.candour.http.OidcLogin;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
@@ -22,10 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the end of a session: sign-out, both locally and at the OIDC provider, and expiry. */
 @Path("")
-@Controller
-@RequestScoped
 @PublicPage
-public class SignOutController extends AbstractController {
+public class SignOutController extends AbstractPageController {
   /**
    * Value of the {@code Clear-Site-Data} header. Excludes cookies, because the provider may be on
    * the same site and needs its own to sign the user out.
@@ -43,7 +37,7 @@ public class SignOutController extends AbstractController {
    */
   @POST
   @Path("sign-out")
-  public Response signOut(@Context HttpServletRequest request) {
+  public Response signOut() {
     Optional<String> ticket = sessioning.end(request);
     Response left = signOutResponse(ticket);
     return Response.fromResponse(left).header("Clear-Site-Data", CLEAR_SITE_DATA).build();

@@ -1,14 +1,9 @@
 package org.candour.web.people.organisations;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.imports.ImportResult;
@@ -19,7 +14,7 @@ import org.candour.application.people.organisations.OrganisationService;
 import org.candour.domain.rule.Plural;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -33,9 +28,7 @@ import org.candour.web.people.InvitationLinkPage;
 
 /** Imports organisations and their contacts from a spreadsheet or Word table. */
 @Path("p/{partnership}/organisations/import")
-@Controller
-@RequestScoped
-public class DirectoryImportController extends AbstractController {
+public class DirectoryImportController extends AbstractPageController {
   private static final String TITLE = "Import organisations";
 
   @Inject OrganisationService organisationService;
@@ -53,19 +46,18 @@ public class DirectoryImportController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response submit(FormData form, @Context HttpServletRequest http) {
+  public Response submit(FormData form) {
     Caller caller = requireManager();
-    return flow(caller)
-        .submit(form, UploadedFormFile.of(http), result -> saved(caller, result, http));
+    return flow(caller).submit(form, UploadedFormFile.of(request), result -> saved(caller, result));
   }
 
-  private Response saved(Caller caller, ImportResult result, HttpServletRequest http) {
+  private Response saved(Caller caller, ImportResult result) {
     int rows = result.preview().taken().size();
     return PageResponses.show(
         "organisations/imported.vm",
         page(caller).withBanner(Plural.groupedCount(rows, "row") + " imported."),
         new ImportedPage(
-            result.links().stream().map(link -> InvitationLinkPage.of(link, http)).toList(),
+            result.links().stream().map(link -> InvitationLinkPage.of(link, request)).toList(),
             OrganisationsController.url(caller)));
   }
 
@@ -73,7 +65,7 @@ public class DirectoryImportController extends AbstractController {
     String directory = OrganisationsController.url(caller);
     boolean handOver = !email.hasServer();
     return new ImportFlow(
-        organisationService.importer(caller.user(), handOver).orElseThrow(NotFoundException::new),
+        found(organisationService.importer(caller.user(), handOver)),
         new ImportPage.Wording(
             "",
             TITLE,
@@ -94,6 +86,6 @@ public class DirectoryImportController extends AbstractController {
   }
 
   private Caller requireManager() {
-    return organisationService.view(user()).orElseThrow(NotFoundException::new).caller();
+    return found(organisationService.view(user())).caller();
   }
 }

@@ -1,17 +1,11 @@
 package org.candour.web.people.organisations;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +18,7 @@ import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
 import org.candour.domain.body.Organisation;
 import org.candour.domain.form.Option;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -32,22 +26,15 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.people.InvitationLinkPage;
 import org.candour.web.people.PeopleUrls;
 import org.jspecify.annotations.Nullable;
 
 /** The directory of named organisations. The business unit changes it; the scrutineer reads it. */
 @Path("p/{partnership}/organisations")
-@Controller
-@RequestScoped
-public class OrganisationsController extends AbstractController {
+public class OrganisationsController extends AbstractPageController {
   @Inject OrganisationService organisationService;
   @Inject EmailAvailability email;
-
-  @Context
-  @SuppressWarnings("NullAway.Init")
-  HttpServletRequest request;
 
   public record AddView(String action, String cancelUrl, List<Option> agencies) {}
 
@@ -62,7 +49,7 @@ public class OrganisationsController extends AbstractController {
   }
 
   @GET
-  public Response list(@Context UriInfo uri) {
+  public Response list() {
     DirectoryView view = open();
     return PageResponses.show(
         "organisations/directory.vm",
@@ -70,7 +57,7 @@ public class OrganisationsController extends AbstractController {
         DirectoryPage.of(
             view,
             PeopleUrls.tabs(view.caller(), true, PeopleUrls.ORGANISATIONS),
-            new FormData(uri.getQueryParameters()).text("name")));
+            query().text("name")));
   }
 
   @GET
@@ -105,7 +92,7 @@ public class OrganisationsController extends AbstractController {
             url(caller),
             OrganisationFields.agencyOptions(caller.framework()));
     return FormFlow.of(
-        form -> new FormPage("organisations/add.vm", subpage(caller, "Add an organisation"), view));
+        "organisations/add.vm", subpage(caller, "Add an organisation"), form -> view);
   }
 
   /** Shows one organisation. Without an id it leads to the directory. */
@@ -126,7 +113,7 @@ public class OrganisationsController extends AbstractController {
   public Response update(FormData sent) {
     DirectoryView view = openToChange();
     String id = sent.text("organisation");
-    Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
+    Organisation organisation = found(view.find(id));
     FormData data =
         sent.is("do", "change") ? sent : OrganisationPage.withStored(organisation, sent);
     OrganisationFields fields = new OrganisationFields("", data);
@@ -186,7 +173,7 @@ public class OrganisationsController extends AbstractController {
 
   private Response showDetails(
       DirectoryView view, String id, String banner, List<InvitationLinkPage> links) {
-    Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
+    Organisation organisation = found(view.find(id));
     return detailsFlow(view, organisation, banner, links).show();
   }
 
@@ -197,11 +184,9 @@ public class OrganisationsController extends AbstractController {
       List<InvitationLinkPage> links) {
     Page layout = subpage(view.caller(), organisation.displayName()).withBanner(banner);
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "organisations/organisation.vm",
-                    layout,
-                    OrganisationPage.of(view, organisation, referrer(organisation), links)))
+            "organisations/organisation.vm",
+            layout,
+            form -> OrganisationPage.of(view, organisation, referrer(organisation), links))
         .editing(OrganisationPage.withStored(organisation, FormData.empty()));
   }
 
@@ -228,7 +213,7 @@ public class OrganisationsController extends AbstractController {
   }
 
   private DirectoryView open() {
-    return organisationService.view(user()).orElseThrow(NotFoundException::new);
+    return found(organisationService.view(user()));
   }
 
   private DirectoryView openToChange() {

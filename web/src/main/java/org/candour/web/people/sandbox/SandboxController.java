@@ -1,13 +1,9 @@
 package org.candour.web.people.sandbox;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
@@ -18,7 +14,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -26,7 +22,6 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.people.sandbox.note.SandboxBanner;
 
 /**
@@ -34,17 +29,11 @@ import org.candour.web.people.sandbox.note.SandboxBanner;
  * advances the clock and switches persona.
  */
 @Path("p/{partnership}/sandbox")
-@Controller
-@RequestScoped
-public class SandboxController extends AbstractController {
+public class SandboxController extends AbstractPageController {
   private static final int WEEK = 7;
 
   @Inject SandboxService sandboxService;
   @Inject DraftService draftService;
-
-  @Context
-  @SuppressWarnings("NullAway.Init")
-  HttpServletRequest request;
 
   @GET
   public Response show() {
@@ -60,7 +49,7 @@ public class SandboxController extends AbstractController {
 
   private FormFlow launchFlow(Caller caller) {
     Page layout = Page.of(caller, MenuSection.POLICY, "Try your policy in a practice area");
-    return FormFlow.of(form -> new FormPage("sandbox/outside.vm", layout, launchPage(caller)));
+    return FormFlow.of("sandbox/outside.vm", layout, form -> launchPage(caller));
   }
 
   private SandboxLaunchPage launchPage(Caller caller) {

@@ -1,16 +1,11 @@
 package org.candour.web.policy.builder;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import org.candour.config.builder.BuilderForm;
@@ -23,7 +18,7 @@ import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -39,9 +34,7 @@ import org.candour.web.policy.parts.PolicyFieldView;
  * route.
  */
 @Path("p/{partnership}/policy/draft/build/{spot}")
-@Controller
-@RequestScoped
-public class BuilderController extends AbstractController {
+public class BuilderController extends AbstractPageController {
   /** The button that says where to go after saving. */
   static final String THEN = "then";
 
@@ -59,9 +52,9 @@ public class BuilderController extends AbstractController {
   }
 
   @GET
-  public Response form(@Context UriInfo here) {
+  public Response form() {
     OpenDraft draft = drafts.open(caller());
-    FormData query = new FormData(here.getQueryParameters());
+    FormData query = query();
     Optional<BuilderForm> form = newestForm(draft, query);
     if (form.isEmpty()) { // It was removed, or its addition was undone.
       return PageResponses.redirectTo(draft.pathwayUrl(path()));
@@ -100,8 +93,7 @@ public class BuilderController extends AbstractController {
     OpenDraft draft = drafts.openForWrite(caller());
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
-    BuilderForm form =
-        BuilderForm.at(policy, path(), formData::all).orElseThrow(NotFoundException::new);
+    BuilderForm form = found(BuilderForm.at(policy, path(), formData::all));
     FormFlow flow = flow(draft, form, seen);
     if (!formData.text(BuilderForm.MORE).isEmpty()) {
       return flow.show(formData);

@@ -1,18 +1,15 @@
 package org.candour.web.policy.builder;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.domain.framework.Framework;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 import org.candour.web.policy.parts.DraftLoader;
@@ -20,9 +17,7 @@ import org.candour.web.policy.parts.OpenDraft;
 
 /** Shows a table of the draft's deadlines, panels, forms, escalation routes or sources. */
 @Path("p/{partnership}/policy/draft/overview/{table}")
-@Controller
-@RequestScoped
-public class OverviewController extends AbstractController {
+public class OverviewController extends AbstractPageController {
   @Inject DraftLoader drafts;
 
   @GET
@@ -31,7 +26,7 @@ public class OverviewController extends AbstractController {
       @QueryParam("at") @DefaultValue("") String at,
       @QueryParam("saved") @DefaultValue("") String saved) {
     OpenDraft draft = drafts.open(caller());
-    OverviewTable table = OverviewTable.withCode(code).orElseThrow(NotFoundException::new);
+    OverviewTable table = found(OverviewTable.withCode(code));
     Optional<Framework> framework = draft.read().lenientFramework();
     if (framework.isEmpty()) {
       return PageResponses.redirectTo(draft.chaptersUrl());

@@ -1,11 +1,8 @@
 package org.candour.web.policy.builder;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
@@ -20,7 +17,7 @@ import org.candour.config.review.ChangeLine;
 import org.candour.config.review.DraftComparison;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 import org.candour.web.policy.parts.DraftLoader;
@@ -28,9 +25,7 @@ import org.candour.web.policy.parts.OpenDraft;
 
 /** Shows a review type of the draft as a diagram from which it is edited. */
 @Path("p/{partnership}/policy/draft/pathway")
-@Controller
-@RequestScoped
-public class PathwayController extends AbstractController {
+public class PathwayController extends AbstractPageController {
   @Inject DraftLoader drafts;
   @Inject ClosureService closureService;
   @Inject DraftService draftService;
@@ -45,8 +40,7 @@ public class PathwayController extends AbstractController {
     if (review.isEmpty()) {
       return PageResponses.redirectTo(draft.chaptersUrl());
     }
-    ClosureView calendar =
-        closureService.view(draft.caller().user()).orElseThrow(NotFoundException::new);
+    ClosureView calendar = found(closureService.view(draft.caller().user()));
     return PageResponses.show(
         "policy/builder/pathway.vm",
         draft.page(review.get().name(), Link.to("Change your policy", draft.chaptersUrl())),

@@ -1,22 +1,17 @@
 package org.candour.web.policy.calendar;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureService;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 
 /** Lists a partnership's non-working days. */
 @Path("p/{partnership}/calendar")
-@Controller
-@RequestScoped
-public class CalendarController extends AbstractController {
+public class CalendarController extends AbstractPageController {
   @Inject ClosureService closureService;
 
   @GET
@@ -25,7 +20,6 @@ public class CalendarController extends AbstractController {
     return PageResponses.show(
         "calendar/calendar.vm",
         CalendarUrls.page(caller, CalendarUrls.TITLE),
-        CalendarPage.of(
-            closureService.view(caller.user()).orElseThrow(NotFoundException::new), caller));
+        CalendarPage.of(found(closureService.view(caller.user())), caller));
   }
 }

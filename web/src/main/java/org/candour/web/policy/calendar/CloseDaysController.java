@@ -1,8 +1,6 @@
 package org.candour.web.policy.calendar;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -16,7 +14,7 @@ import org.candour.application.policy.calendar.ClosureService;
 import org.candour.application.work.worklist.ListService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.Link;
@@ -28,9 +26,7 @@ import org.candour.web.meetings.AffectedMeetings;
 
 /** Closes a day or a period, after a preview of the deadlines that would move. */
 @Path("p/{partnership}/calendar/close")
-@Controller
-@RequestScoped
-public class CloseDaysController extends AbstractController {
+public class CloseDaysController extends AbstractPageController {
   private static final String TITLE = "Add non-working days";
   private static final Control<LocalDate> FROM =
       Control.date("from", "The start date").required("Enter the start date");
@@ -80,9 +76,7 @@ public class CloseDaysController extends AbstractController {
   static FormFlow flow(Caller caller) {
     require(caller.canManageCalendar());
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "calendar/close-form.vm", CalendarUrls.below(caller, TITLE), links(caller)))
+            "calendar/close-form.vm", CalendarUrls.below(caller, TITLE), form -> links(caller))
         .controls(FROM, UNTIL, NAME);
   }
 

@@ -1,10 +1,7 @@
 package org.candour.web.policy.calendar;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -20,7 +17,7 @@ import org.candour.engine.calendar.Closure;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
@@ -30,9 +27,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Withdraws a closure, or records the second person's approval or refusal. */
 @Path("p/{partnership}/calendar/{place: \\d{1,9}}")
-@Controller
-@RequestScoped
-public class ClosureController extends AbstractController {
+public class ClosureController extends AbstractPageController {
   private static final Control<String> REASON = Control.narrative("reason", "The reason");
   private static final Control<Boolean> APPROVES =
       Control.choice("answer", List.of("yes", "no"), "Select yes if you approve this change")
@@ -81,8 +76,7 @@ public class ClosureController extends AbstractController {
   private FormPage page(Caller caller) {
     ClosureView view = view();
     Closure closure = closure(view);
-    ClosureImpact impact =
-        closureService.forecastImpact(user(), sequence).orElseThrow(NotFoundException::new);
+    ClosureImpact impact = found(closureService.forecastImpact(user(), sequence));
     String title =
         closure.asked().isPresent()
             ? "Approve a change to non-working days"
@@ -94,13 +88,10 @@ public class ClosureController extends AbstractController {
   }
 
   private ClosureView view() {
-    return closureService
-        .view(user())
-        .filter(ClosureView::manages)
-        .orElseThrow(NotFoundException::new);
+    return found(closureService.view(user()).filter(ClosureView::manages));
   }
 
   private Closure closure(ClosureView view) {
-    return view.at(sequence).orElseThrow(NotFoundException::new);
+    return found(view.at(sequence));
   }
 }

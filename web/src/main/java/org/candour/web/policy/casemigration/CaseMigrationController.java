@@ -1,8 +1,6 @@
 package org.candour.web.policy.casemigration;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -23,7 +21,7 @@ import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.application.policy.casemigration.DryRunView;
 import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -40,9 +38,7 @@ import org.candour.web.common.form.FormPage;
  * users get 404.
  */
 @Path("p/{partnership}/policy/versions/{version: [1-9]\\d{0,8}}/cases")
-@Controller
-@RequestScoped
-public class CaseMigrationController extends AbstractController {
+public class CaseMigrationController extends AbstractPageController {
   /** The actions that the version's approver may also take. */
   private static final Set<String> DRY_RUN_ACTIONS = Set.of("try", "stop-trying");
 
@@ -114,10 +110,10 @@ public class CaseMigrationController extends AbstractController {
 
   /** Loads a version that has a text, either published or sent for approval. */
   private VersionView version(Caller caller) {
-    return versionService
-        .find(caller.user(), version)
-        .filter(versionView -> versionView.policy().isPresent())
-        .orElseThrow(NotFoundException::new);
+    return found(
+        versionService
+            .find(caller.user(), version)
+            .filter(versionView -> versionView.policy().isPresent()));
   }
 
   private static ByteString text(VersionView view) {

@@ -1,8 +1,6 @@
 package org.candour.web.policy.casemigration;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
@@ -18,7 +16,7 @@ import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.application.policy.casemigration.DryRunView;
 import org.candour.config.FrameworkReader;
 import org.candour.proof.ByteString;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -28,9 +26,7 @@ import org.candour.web.common.form.FormData;
 
 /** Dry-runs a draft policy against the open cases before it takes effect. */
 @Path("p/{partnership}/policy/draft/trial")
-@Controller
-@RequestScoped
-public class DraftDryRunController extends AbstractController {
+public class DraftDryRunController extends AbstractPageController {
   @Inject DryRunService dryRunService;
   @Inject DraftService draftService;
 

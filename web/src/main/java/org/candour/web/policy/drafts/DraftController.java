@@ -1,16 +1,12 @@
 package org.candour.web.policy.drafts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.RedirectionException;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +20,7 @@ import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -34,17 +30,15 @@ import org.candour.web.policy.DraftUndoHandler;
 
 /** The draft's overview page: what has changed, what to do next, or how to start a draft. */
 @Path("p/{partnership}/policy/draft")
-@Controller
-@RequestScoped
-public class DraftController extends AbstractController {
+public class DraftController extends AbstractPageController {
   @Inject DraftService draftService;
   @Inject VersionService versionService;
 
   @Inject DraftUndoHandler undo;
 
   @GET
-  public Response show(@Context UriInfo here) {
-    return flow(caller(), List.of()).show(new FormData(here.getQueryParameters()));
+  public Response show() {
+    return flow(caller(), List.of()).show(query());
   }
 
   @POST

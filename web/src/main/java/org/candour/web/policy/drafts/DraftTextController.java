@@ -1,16 +1,11 @@
 package org.candour.web.policy.drafts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +21,7 @@ import org.candour.application.policy.VersionService;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -39,9 +34,7 @@ import org.candour.web.policy.drafts.DraftTextPage.Conflict;
 
 /** Edits the draft as YAML text: the policy, one section of it, or its examples. */
 @Path("p/{partnership}/policy/draft/text")
-@Controller
-@RequestScoped
-public class DraftTextController extends AbstractController {
+public class DraftTextController extends AbstractPageController {
   /** The body size limit: URL encoding can triple a text of a million characters. */
   private static final int MAX_BODY_BYTES = 3 * 1024 * 1024 + 64 * 1024;
 
@@ -56,7 +49,7 @@ public class DraftTextController extends AbstractController {
     Caller caller = caller();
     DraftView draft = open(caller);
     DraftTextSelector selector = new DraftTextSelector(kind, part);
-    String text = selector.of(draft.policy()).orElseThrow(NotFoundException::new);
+    String text = found(selector.of(draft.policy()));
     return flow(caller, selector, draft.draft().revision(), text, Conflict.NONE).show();
   }
 
@@ -65,16 +58,16 @@ public class DraftTextController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.POLICY)
-  public Response save(FormData formData, @Context HttpServletRequest http) {
+  public Response save(FormData formData) {
     Caller caller = caller();
     DraftView draft = open(caller);
 
     if (!formData.is("by", UploadedPolicyText.FIELD)) {
       return write(caller, draft, formData, formData.verbatim("text"));
     }
-    UploadedPolicyText file = UploadedPolicyText.of(UploadedFormFile.of(http), draft.draft());
+    UploadedPolicyText file = UploadedPolicyText.of(UploadedFormFile.of(request), draft.draft());
     DraftTextSelector selector = selector(formData);
-    String current = selector.of(draft.policy()).orElseThrow(NotFoundException::new);
+    String current = found(selector.of(draft.policy()));
     if (!file.errors().isEmpty()) {
       return flow(caller, selector, draft.draft().revision(), current, Conflict.NONE)
           .reject(formData, file.errors());
@@ -191,13 +184,8 @@ public class DraftTextController extends AbstractController {
   private Response save(Caller caller, DraftView draft, FormData formData, String written) {
     DraftTextSelector selector = selector(formData);
     int seen = shownRevision(draft, formData);
-    PolicyText old =
-        draftService
-            .text(caller.user(), draft.draft().id(), seen)
-            .orElseThrow(NotFoundException::new);
-    String text =
-        DraftTextSelector.restoreLineEndings(
-            written, selector.of(old).orElseThrow(NotFoundException::new));
+    PolicyText old = found(draftService.text(caller.user(), draft.draft().id(), seen));
+    String text = DraftTextSelector.restoreLineEndings(written, found(selector.of(old)));
     return save(
         caller,
         formData,
@@ -238,7 +226,7 @@ public class DraftTextController extends AbstractController {
   /** Loads the draft for users who may edit it. Others get 404 and can only compare versions. */
   private DraftView open(Caller caller) {
     require(caller.canEditPolicy());
-    return draftService.open(user()).orElseThrow(NotFoundException::new);
+    return found(draftService.open(user()));
   }
 
   private FormFlow flow(

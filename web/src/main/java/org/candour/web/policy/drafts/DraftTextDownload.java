@@ -1,10 +1,8 @@
 package org.candour.web.policy.drafts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -17,7 +15,6 @@ import org.candour.web.common.AbstractController;
 
 /** Downloads the draft as YAML. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/policy/draft/text/file")
-@RequestScoped
 public class DraftTextDownload extends AbstractController {
   @Inject DraftService draftService;
 
@@ -26,17 +23,14 @@ public class DraftTextDownload extends AbstractController {
       @QueryParam("what") @DefaultValue(DraftTextSelector.POLICY) String kind,
       @QueryParam("part") @DefaultValue("") String part) {
     Caller caller = caller();
-    DraftView draft = draftService.open(caller.user()).orElseThrow(NotFoundException::new);
+    DraftView draft = found(draftService.open(caller.user()));
     DraftTextSelector text = new DraftTextSelector(kind, part);
     String stem = part.isEmpty() ? DraftTextSelector.POLICY : part.replaceAll("[^a-z0-9]+", "-");
     String name =
         UploadedPolicyText.downloadName(
             text.examples() ? DraftTextSelector.EXAMPLES : stem, draft.draft());
     return Response.ok(
-            text.of(draft.policy())
-                .orElseThrow(NotFoundException::new)
-                .getBytes(StandardCharsets.UTF_8),
-            "application/yaml")
+            found(text.of(draft.policy())).getBytes(StandardCharsets.UTF_8), "application/yaml")
         .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "\"")
         .build();
   }

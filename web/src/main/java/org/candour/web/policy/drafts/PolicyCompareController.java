@@ -1,11 +1,8 @@
 package org.candour.web.policy.drafts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
@@ -15,14 +12,12 @@ import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.VersionService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 
 /** Compares two policy texts, each of which is a version, the draft or a template. */
 @Path("p/{partnership}/policy/versions/compare")
-@Controller
-@RequestScoped
-public class PolicyCompareController extends AbstractController {
+public class PolicyCompareController extends AbstractPageController {
   @Inject VersionService versionService;
   @Inject TemplateService templateService;
   @Inject DraftService draftService;
@@ -35,8 +30,8 @@ public class PolicyCompareController extends AbstractController {
     Caller caller = caller();
     ComparablePolicyTexts texts =
         new ComparablePolicyTexts(draftService, versionService, templateService, caller);
-    ComparablePolicyTexts.Text older = texts.of(from).orElseThrow(NotFoundException::new);
-    ComparablePolicyTexts.Text newer = texts.of(to).orElseThrow(NotFoundException::new);
+    ComparablePolicyTexts.Text older = found(texts.of(from));
+    ComparablePolicyTexts.Text newer = found(texts.of(to));
     return PageResponses.show(
         "policy/drafts/compare.vm",
         PolicyUrls.belowVersions(caller, "Compare versions"),

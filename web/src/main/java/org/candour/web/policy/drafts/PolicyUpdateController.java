@@ -1,8 +1,6 @@
 package org.candour.web.policy.drafts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -11,14 +9,12 @@ import org.candour.application.policy.DraftService;
 import org.candour.application.policy.PolicyUpdateService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 
 /** Shows what a newer bundled version would change, before it is taken as a draft. */
 @Path("p/{partnership}/policy/update")
-@Controller
-@RequestScoped
-public class PolicyUpdateController extends AbstractController {
+public class PolicyUpdateController extends AbstractPageController {
   @Inject DraftService draftService;
   @Inject PolicyUpdateService policyUpdateService;
 

@@ -1,10 +1,7 @@
 package org.candour.web.policy.drafts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -21,7 +18,7 @@ import org.candour.config.repair.ExampleChanges;
 import org.candour.config.review.DraftReviewService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
@@ -32,9 +29,7 @@ import org.candour.web.policy.ChangeSummary;
 
 /** Shows what a version awaiting approval changes, and records a second person's response. */
 @Path("p/{partnership}/policy/proposals/{version: \\d{1,6}}")
-@Controller
-@RequestScoped
-public class ProposalController extends AbstractController {
+public class ProposalController extends AbstractPageController {
   private static final Control<Boolean> APPROVES =
       Control.choice(
               "answer",
@@ -82,7 +77,7 @@ public class ProposalController extends AbstractController {
   }
 
   private FormPage page(Caller caller) {
-    VersionView view = versionService.find(user(), version).orElseThrow(NotFoundException::new);
+    VersionView view = found(versionService.find(user(), version));
     require(view.proposed().isPresent());
     boolean noApprover = versionService.approvers(user(), view.writers()).isEmpty();
     return new FormPage(

@@ -1,21 +1,17 @@
 package org.candour.web.policy.drafts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftService;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 
 /** Lists the drafts that were set aside, with their changes and whether they still seem needed. */
 @Path("p/{partnership}/policy/draft/aside")
-@Controller
-@RequestScoped
-public class SetAsideDraftsController extends AbstractController {
+public class SetAsideDraftsController extends AbstractPageController {
   @Inject DraftService draftService;
 
   @GET

@@ -1,8 +1,6 @@
 package org.candour.web.policy.drafts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -32,7 +30,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
@@ -48,9 +46,7 @@ import org.candour.web.policy.parts.QuestionView;
 
 /** Sends the draft for approval, with its effective date and a summary of the changes. */
 @Path("p/{partnership}/policy/draft/proposal")
-@Controller
-@RequestScoped
-public class SubmitDraftController extends AbstractController {
+public class SubmitDraftController extends AbstractPageController {
   private static final int MAX_SUMMARY_LENGTH = 4000;
   private static final Control<LocalDate> FROM =
       Control.date("from", "The date").required("Enter the date it takes effect");

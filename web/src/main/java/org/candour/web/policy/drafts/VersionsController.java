@@ -1,8 +1,6 @@
 package org.candour.web.policy.drafts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -23,7 +21,7 @@ import org.candour.config.form.ParsedDraft;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
@@ -36,9 +34,7 @@ import org.candour.web.policy.PolicyReader;
 
 /** Lists and shows the versions of a policy, and withdraws one that has not yet taken effect. */
 @Path("p/{partnership}/policy/versions")
-@Controller
-@RequestScoped
-public class VersionsController extends AbstractController {
+public class VersionsController extends AbstractPageController {
   private static final Control<String> REASON = Control.text("reason");
 
   @Inject VersionService versionService;
@@ -71,13 +67,13 @@ public class VersionsController extends AbstractController {
       @QueryParam("q") @DefaultValue("") String query) {
     Caller caller = caller();
     VersionView view = version(caller, version);
-    String text = view.policy().orElseThrow(NotFoundException::new).text();
+    String text = found(view.policy()).text();
     ParsedDraft read =
         ParsedDraft.of(text, UploadContext.to(caller.user().partnership(), view.from()));
     PolicyReader.View shown =
         new PolicyReader(
                 caller,
-                read.policy().orElseThrow(NotFoundException::new),
+                found(read.policy()),
                 read.framework(),
                 PolicyUrls.version(caller, version),
                 "",
@@ -89,7 +85,7 @@ public class VersionsController extends AbstractController {
   }
 
   private VersionView version(Caller caller, int version) {
-    return versionService.find(caller.user(), version).orElseThrow(NotFoundException::new);
+    return found(versionService.find(caller.user(), version));
   }
 
   @GET

@@ -1,8 +1,6 @@
 package org.candour.web.policy.parts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -17,7 +15,7 @@ import org.candour.config.form.NameValidator;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.ReviewCopy;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -25,9 +23,7 @@ import org.candour.web.common.form.FormPage;
 
 /** Adds a review type to the draft from blank, or by copying an existing one. */
 @Path("p/{partnership}/policy/draft/another-review")
-@Controller
-@RequestScoped
-public class CopyReviewTypeController extends AbstractController {
+public class CopyReviewTypeController extends AbstractPageController {
   private static final String LIKE = "like";
   private static final String NAME = "name";
   private static final String CATEGORY = "category";

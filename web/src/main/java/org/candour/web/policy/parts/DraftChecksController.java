@@ -1,8 +1,6 @@
 package org.candour.web.policy.parts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -16,7 +14,7 @@ import org.candour.application.policy.VersionView;
 import org.candour.config.edit.YamlLayout;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -25,9 +23,7 @@ import org.candour.web.common.form.FormPage;
 
 /** Shows the draft's validation errors, warnings and open questions, each with its fix. */
 @Path("p/{partnership}/policy/draft/checks")
-@Controller
-@RequestScoped
-public class DraftChecksController extends AbstractController {
+public class DraftChecksController extends AbstractPageController {
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
   @Inject DraftReviewForm reviewer;

@@ -1,29 +1,22 @@
 package org.candour.web.policy.parts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.DraftQuestions;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Asks the questions that a save has just raised. Any that are skipped return before sending. */
 @Path("p/{partnership}/policy/draft/questions")
-@Controller
-@RequestScoped
-public class DraftQuestionsController extends AbstractController {
+public class DraftQuestionsController extends AbstractPageController {
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
 
@@ -40,9 +33,9 @@ public class DraftQuestionsController extends AbstractController {
       List<QuestionView> questions) {}
 
   @GET
-  public Response form(@Context UriInfo here) {
+  public Response form() {
     OpenDraft draft = drafts.open(caller());
-    FormData query = new FormData(here.getQueryParameters());
+    FormData query = query();
     RaisedQuestions raised = RaisedQuestions.of(draft, query);
     return flow(
             draft, raised, QuestionView.all(draft, questions(draft, raised).all(), query, Map.of()))
@@ -84,7 +77,6 @@ public class DraftQuestionsController extends AbstractController {
             raised.next(),
             raised.fields(),
             questions);
-    return FormFlow.of(
-        form -> new FormPage("policy/parts/questions.vm", draft.page("Check your change"), view));
+    return FormFlow.of("policy/parts/questions.vm", draft.page("Check your change"), form -> view);
   }
 }

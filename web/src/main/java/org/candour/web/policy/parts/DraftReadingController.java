@@ -1,8 +1,6 @@
 package org.candour.web.policy.parts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -11,15 +9,13 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.policy.PolicyReader;
 
 /** Shows the draft in plain language, on the same pages as a published version. */
 @Path("p/{partnership}/policy/draft/read")
-@Controller
-@RequestScoped
-public class DraftReadingController extends AbstractController {
+public class DraftReadingController extends AbstractPageController {
   @Inject DraftLoader drafts;
 
   @GET

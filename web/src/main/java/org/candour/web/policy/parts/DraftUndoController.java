@@ -1,22 +1,18 @@
 package org.candour.web.policy.parts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.policy.DraftUndoHandler;
 
 /** Undoes one change to the draft, keeping later changes by others. */
 @Path("p/{partnership}/policy/draft/undo")
-@Controller
-@RequestScoped
-public class DraftUndoController extends AbstractController {
+public class DraftUndoController extends AbstractPageController {
   @Inject DraftLoader drafts;
   @Inject DraftUndoHandler undo;
 

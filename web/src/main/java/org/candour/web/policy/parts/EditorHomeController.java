@@ -1,23 +1,19 @@
 package org.candour.web.policy.parts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 
 /** Shows the editor's first page, which leads to everything that can be changed. */
 @Path("p/{partnership}/policy/draft/chapters")
-@Controller
-@RequestScoped
-public class EditorHomeController extends AbstractController {
+public class EditorHomeController extends AbstractPageController {
   @Inject DraftLoader drafts;
 
   @GET

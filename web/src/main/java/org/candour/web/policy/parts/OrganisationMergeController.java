@@ -1,21 +1,17 @@
 package org.candour.web.policy.parts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.RedirectionException;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.review.OrganisationMerge;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -23,9 +19,7 @@ import org.candour.web.common.form.FormPage;
 
 /** Merges one organisation into another, in the draft and its examples. */
 @Path("p/{partnership}/policy/draft/merge")
-@Controller
-@RequestScoped
-public class OrganisationMergeController extends AbstractController {
+public class OrganisationMergeController extends AbstractPageController {
   private static final String FORMER = "organisation";
   private static final String SUCCESSOR = "into";
 
@@ -42,8 +36,8 @@ public class OrganisationMergeController extends AbstractController {
       String draft, String add, String seen, Map<String, String> organisations) {}
 
   @GET
-  public Response form(@Context UriInfo here) {
-    return flow().show(new FormData(here.getQueryParameters()));
+  public Response form() {
+    return flow().show(query());
   }
 
   @POST

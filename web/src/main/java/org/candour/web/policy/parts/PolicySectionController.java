@@ -1,15 +1,11 @@
 package org.candour.web.policy.parts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +22,7 @@ import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -34,9 +30,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Shows and saves the generated form of a setting, or the list of its sections. */
 @Path("p/{partnership}/policy/draft/part")
-@Controller
-@RequestScoped
-public class PolicySectionController extends AbstractController {
+public class PolicySectionController extends AbstractPageController {
   /** The query parameter that names the revision just saved. */
   static final String SAVED = "saved";
 
@@ -44,8 +38,8 @@ public class PolicySectionController extends AbstractController {
   @Inject DraftSaver saver;
 
   @GET
-  public Response form(@Context UriInfo here) {
-    FormData query = new FormData(here.getQueryParameters());
+  public Response form() {
+    FormData query = query();
     SectionEditRequest request = SectionEditRequest.of(query);
     return form(drafts.open(caller(), request), request, query);
   }

@@ -1,16 +1,12 @@
 package org.candour.web.policy.parts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +24,7 @@ import org.candour.config.form.SectionNames;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.rule.Plural;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
@@ -39,9 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Removes a section from the policy, after showing what refers to it. */
 @Path("p/{partnership}/policy/draft/removal")
-@Controller
-@RequestScoped
-public class SectionRemovalController extends AbstractController {
+public class SectionRemovalController extends AbstractPageController {
   /** The owner code prefixes that work lists use for each kind of responsible party. */
   private static final Map<String, List<String>> OWNERS =
       Map.of(
@@ -55,9 +49,9 @@ public class SectionRemovalController extends AbstractController {
   @Inject ListService listService;
 
   @GET
-  public Response confirm(@QueryParam("at") @Nullable String at, @Context UriInfo here) {
+  public Response confirm(@QueryParam("at") @Nullable String at) {
     require(at != null);
-    return flow().show(new FormData(here.getQueryParameters()));
+    return flow().show(query());
   }
 
   @POST
@@ -89,11 +83,11 @@ public class SectionRemovalController extends AbstractController {
   private FormPage page(OpenDraft draft, FormData formData) {
     String at = formData.text("at");
     EditablePolicy policy =
-        draft
-            .read()
-            .text()
-            .filter(editablePolicy -> !at.isEmpty() && editablePolicy.layout().has(at))
-            .orElseThrow(NotFoundException::new);
+        found(
+            draft
+                .read()
+                .text()
+                .filter(editablePolicy -> !at.isEmpty() && editablePolicy.layout().has(at)));
     StepBypass bypass = StepBypass.of(policy, at);
     PolicySectionRemoval removal = PolicySectionRemoval.of(bypass.policy(), at);
     SectionRemovalPage page =

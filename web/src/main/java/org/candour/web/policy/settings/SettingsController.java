@@ -1,21 +1,17 @@
 package org.candour.web.policy.settings;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 
 /** Shows the Settings page. */
 @Path("p/{partnership}/settings")
-@Controller
-@RequestScoped
-public class SettingsController extends AbstractController {
+public class SettingsController extends AbstractPageController {
   @GET
   public Response show() {
     Caller caller = caller();

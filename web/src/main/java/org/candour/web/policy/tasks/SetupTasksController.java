@@ -1,10 +1,7 @@
 package org.candour.web.policy.tasks;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -18,7 +15,7 @@ import org.candour.application.policy.SetupTaskState;
 import org.candour.application.policy.VersionService;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.proof.ByteString;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -32,9 +29,7 @@ import org.candour.web.policy.tasks.OpenQuestions.Question;
 
 /** Shows the business unit the set-up task list, and what the policy leaves to the partnership. */
 @Path("p/{partnership}/policy/tasks")
-@Controller
-@RequestScoped
-public class SetupTasksController extends AbstractController {
+public class SetupTasksController extends AbstractPageController {
   @Inject VersionService versionService;
   @Inject SetupTaskService setupTaskService;
   @Inject SetupProgressLoader setup;
@@ -107,6 +102,6 @@ public class SetupTasksController extends AbstractController {
   }
 
   private SetupTaskState state(Caller caller) {
-    return setupTaskService.of(caller.user()).orElseThrow(NotFoundException::new);
+    return found(setupTaskService.of(caller.user()));
   }
 }

@@ -1,11 +1,8 @@
 package org.candour.web.records.audittrail;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
@@ -13,7 +10,7 @@ import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
 import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.RefusedCommandView;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -22,18 +19,14 @@ import org.candour.web.common.Urls;
 
 /** Shows a partnership's refused commands to the business unit and the scrutineer. */
 @Path("p/{partnership}/refusals")
-@Controller
-@RequestScoped
-public class RefusalsController extends AbstractController {
+public class RefusalsController extends AbstractPageController {
   @Inject AuditTrailService auditTrailService;
 
   @GET
   public Response show(@QueryParam("page") @DefaultValue("1") int page) {
     Caller caller = caller();
     ListRows.Page<RefusedCommandView> refused =
-        auditTrailService
-            .refusals(caller.user(), Math.max(1, page))
-            .orElseThrow(NotFoundException::new);
+        found(auditTrailService.refusals(caller.user(), Math.max(1, page)));
     return PageResponses.show(
         "audittrail/refusals.vm",
         Page.of(caller, MenuSection.SCRUTINY, "Refused actions")

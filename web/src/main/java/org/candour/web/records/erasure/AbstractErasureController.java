@@ -1,9 +1,7 @@
 package org.candour.web.records.erasure;
 
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.command.CommandOptions;
@@ -13,7 +11,7 @@ import org.candour.application.records.erasure.ErasureImpact;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.Page;
@@ -28,8 +26,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  *
  * @param <V> the view of the record that holds the entry
  */
-@Controller
-public abstract class AbstractErasureController<V> extends AbstractController {
+public abstract class AbstractErasureController<V> extends AbstractPageController {
   @Inject protected ErasureService erasureService;
 
   @GET
@@ -63,8 +60,7 @@ public abstract class AbstractErasureController<V> extends AbstractController {
   }
 
   private FormPage checkPage(V view, ErasureForm form) {
-    ErasureImpact impact =
-        erasureService.preview(user(), scope(), form.command()).orElseThrow(NotFoundException::new);
+    ErasureImpact impact = found(erasureService.preview(user(), scope(), form.command()));
     return form.checkPage(layout(view), impact);
   }
 

@@ -1,7 +1,6 @@
 package org.candour.web.records.erasure;
 
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.QueryParam;
@@ -9,15 +8,14 @@ import jakarta.ws.rs.core.Response;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
 /** Base controller for erasing the stored data of a case, a meeting or the partnership. */
-@Controller
-public abstract class AbstractStoredDataController extends AbstractController {
+public abstract class AbstractStoredDataController extends AbstractPageController {
   @Inject ErasureService erasureService;
 
   @GET

@@ -1,14 +1,10 @@
 package org.candour.web.records.erasure;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.Path;
 import org.candour.application.records.erasure.ErasureScope;
 
 /** Erases stored data of a case. For the business unit only. */
 @Path("p/{partnership}/cases/{reference}/erasure")
-@Controller
-@RequestScoped
 public class CaseDataController extends AbstractStoredDataController {
 
   @Override

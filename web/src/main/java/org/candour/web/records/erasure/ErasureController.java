@@ -1,13 +1,8 @@
 package org.candour.web.records.erasure;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
@@ -22,10 +17,7 @@ import org.candour.web.common.form.FormData;
  * confirmed.
  */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/erase")
-@Controller
-@RequestScoped
 public class ErasureController extends AbstractErasureController<CaseView> {
-  @Inject CaseService caseService;
 
   @PathParam("place")
   long sequence;
@@ -52,9 +44,7 @@ public class ErasureController extends AbstractErasureController<CaseView> {
 
   @Override
   protected ErasureForm buildForm(CaseView view, FormData formData) {
-    return new CaseErasure(view, view.caller())
-        .form(sequence, formData)
-        .orElseThrow(NotFoundException::new);
+    return found(new CaseErasure(view, view.caller()).form(sequence, formData));
   }
 
   /** Falls back to the stored data page if the entry has no answers to erase. */

@@ -72,7 +72,7 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
             subject,
             all.stream().filter(this::isOwn).toList(),
             all.stream().filter(answer -> !isOwn(answer)).map(this::labelled).toList());
-    return FormFlow.of(form -> new FormPage("erasure/choose.vm", layout, view))
+    return FormFlow.of("erasure/choose.vm", layout, form -> view)
         .controls(selection(), ErasureControls.REASON)
         .version(subject.tag());
   }

@@ -1,7 +1,5 @@
 package org.candour.web.records.erasure;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.Path;
 import org.candour.application.records.erasure.ErasureScope;
 
@@ -9,8 +7,6 @@ import org.candour.application.records.erasure.ErasureScope;
  * Erases stored data of the partnership outside its cases and meetings. For the business unit only.
  */
 @Path("p/{partnership}/retention/erasure")
-@Controller
-@RequestScoped
 public class PartnershipDataController extends AbstractStoredDataController {
   @Override
   ErasureScope scope() {

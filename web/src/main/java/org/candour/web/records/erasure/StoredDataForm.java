@@ -79,8 +79,7 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
 
   private FormFlow choice(StoredData stored) {
     Page layout = layout("Erase stored data", stored);
-    return FormFlow.of(
-            form -> new FormPage("erasure/stored.vm", layout, view(stored, ImpactSummary.NONE)))
+    return FormFlow.of("erasure/stored.vm", layout, form -> view(stored, ImpactSummary.NONE))
         .controls(selection(stored), ErasureControls.REASON)
         .preview(data -> checkPage(stored, data));
   }

@@ -1,10 +1,7 @@
 package org.candour.web.records.privacy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -22,7 +19,7 @@ import org.candour.domain.journal.PrivacyDetail;
 import org.candour.domain.rule.Sentence;
 import org.candour.http.MaxBodySize;
 import org.candour.http.PublicUrl;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -33,15 +30,12 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
 
 /** Shows members their partnership's privacy notice, and lets the business unit complete it. */
 @Path("p/{partnership}/privacy")
-@Controller
-@RequestScoped
-public class PrivacyNoticeController extends AbstractController {
+public class PrivacyNoticeController extends AbstractPageController {
   private static final Control<Boolean> PUBLISHED = Control.checkbox("published");
 
   /**
@@ -144,13 +138,13 @@ public class PrivacyNoticeController extends AbstractController {
             .withBreadcrumbs(Link.to(PrivacyNoticePage.TITLE, url()));
     List<Control<?>> controls = new ArrayList<>(List.of(PUBLISHED));
     Stream.of(PrivacyDetail.values()).map(PrivacyNoticeController::control).forEach(controls::add);
-    return FormFlow.of(form -> new FormPage("privacy/edit.vm", page, view))
+    return FormFlow.of("privacy/edit.vm", page, form -> view)
         .controls(controls)
         .editing(stored(notice));
   }
 
   private PrivacyNotice saved() {
-    return notices.find(user()).orElseThrow(NotFoundException::new);
+    return found(notices.find(user()));
   }
 
   private String url() {

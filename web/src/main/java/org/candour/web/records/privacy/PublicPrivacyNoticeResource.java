@@ -1,6 +1,5 @@
 package org.candour.web.records.privacy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -23,7 +22,6 @@ import org.candour.web.common.rendering.TemplateRenderer;
  * partnership that is not public gets the general notice, exactly as one that does not exist.
  */
 @Path("public/{partnership}/privacy")
-@RequestScoped
 @PublicPage
 public class PublicPrivacyNoticeResource extends AbstractController {
   @Inject PrivacyNoticeService notices;

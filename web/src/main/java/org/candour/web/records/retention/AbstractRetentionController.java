@@ -1,7 +1,6 @@
 package org.candour.web.records.retention;
 
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.core.Response;
@@ -9,14 +8,13 @@ import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.records.retention.RetentionService;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Base controller for the retention page of a record that the URL path identifies. */
-@Controller
-public abstract class AbstractRetentionController extends AbstractController {
+public abstract class AbstractRetentionController extends AbstractPageController {
   @Inject RetentionService retentionService;
   @Inject ErasureService erasureService;
 

@@ -1,14 +1,10 @@
 package org.candour.web.records.retention;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.Path;
 import org.candour.application.records.retention.RetainedRecordId;
 
 /** The retention page of a case. Responds with 404 to users outside the business unit. */
 @Path("p/{partnership}/cases/{reference}/retention")
-@Controller
-@RequestScoped
 public class CaseRetentionController extends AbstractRetentionController {
 
   @Override

@@ -1,11 +1,8 @@
 package org.candour.web.records.retention;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -14,16 +11,14 @@ import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.records.retention.RetentionService;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The retention page of a person's data. Responds with 404 to users outside the business unit. */
 @Path("p/{partnership}/people/retention")
-@Controller
-@RequestScoped
-public class PersonRetentionController extends AbstractController {
+public class PersonRetentionController extends AbstractPageController {
   @Inject RetentionService retentionService;
   @Inject ErasureService erasureService;
 
@@ -41,9 +36,6 @@ public class PersonRetentionController extends AbstractController {
 
   private RetentionPageHandler handler(String person) {
     return new RetentionPageHandler(
-        retentionService,
-        erasureService,
-        caller(),
-        RetainedRecordId.Person.parse(person).orElseThrow(NotFoundException::new));
+        retentionService, erasureService, caller(), found(RetainedRecordId.Person.parse(person)));
   }
 }

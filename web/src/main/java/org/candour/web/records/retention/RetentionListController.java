@@ -1,17 +1,14 @@
 package org.candour.web.records.retention;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
 import org.candour.application.records.retention.RetentionService;
 import org.candour.application.records.retention.RetentionView;
 import org.candour.application.reporting.history.HistoryService;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -21,17 +18,14 @@ import org.candour.web.common.PageResponses;
  * unit.
  */
 @Path("p/{partnership}/retention")
-@Controller
-@RequestScoped
-public class RetentionListController extends AbstractController {
+public class RetentionListController extends AbstractPageController {
   @Inject RetentionService retentionService;
   @Inject HistoryService historyService;
 
   @GET
   public Response list() {
     Caller caller = caller();
-    RetentionView.Listed all =
-        retentionService.list(caller.user()).orElseThrow(NotFoundException::new);
+    RetentionView.Listed all = found(retentionService.list(caller.user()));
     return PageResponses.show(
         "retention/list.vm",
         Page.of(caller, MenuSection.SETTINGS, RetentionListPage.TITLE),

@@ -1,14 +1,10 @@
 package org.candour.web.records.subjectaccess;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.cases.files.AttachmentService;
@@ -26,7 +22,6 @@ import org.candour.web.common.form.FormData;
 
 /** Downloads a subject access bundle. It returns a file, so it is not an MVC controller. */
 @Path("p/{partnership}/subject-access/bundle")
-@RequestScoped
 public class BundleDownload extends AbstractController {
   @Inject SubjectAccessService subjectAccessService;
   @Inject AttachmentService attachments;
@@ -41,7 +36,7 @@ public class BundleDownload extends AbstractController {
   /** The full bundle or the redacted copy, by the button that was pressed. */
   @POST
   @RateLimited(RateLimit.EXPORT)
-  public Response download(FormData data, @Context HttpServletRequest request) {
+  public Response download(FormData data) {
     if (!CsrfCookie.ofThisService().isValid(request, data.verbatim("csrf"))) {
       throw new jakarta.mvc.security.CsrfValidationException("invalid form token");
     }
@@ -56,6 +51,6 @@ public class BundleDownload extends AbstractController {
         full
             ? subjectAccessService.bundle(user, form.selection(), attachments)
             : subjectAccessService.redactedCopy(user, form.selection(), form.namesToRedact());
-    return bundle.map(DownloadResponses::bundle).orElseThrow(NotFoundException::new);
+    return DownloadResponses.bundle(found(bundle));
   }
 }

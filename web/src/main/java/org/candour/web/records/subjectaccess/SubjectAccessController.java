@@ -1,10 +1,7 @@
 package org.candour.web.records.subjectaccess;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -14,7 +11,7 @@ import org.candour.application.records.subjectaccess.SubjectAccessResults;
 import org.candour.application.records.subjectaccess.SubjectAccessService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -25,9 +22,7 @@ import org.candour.web.common.form.FormPage;
 
 /** The four steps of a subject access request: search, select, choose names, download. */
 @Path("p/{partnership}/subject-access")
-@Controller
-@RequestScoped
-public class SubjectAccessController extends AbstractController {
+public class SubjectAccessController extends AbstractPageController {
   @Inject SubjectAccessService subjectAccessService;
 
   public record SearchView(String action) {}
@@ -53,11 +48,9 @@ public class SubjectAccessController extends AbstractController {
 
   private FormFlow searchFlow(Caller caller) {
     return FormFlow.of(
-        form ->
-            new FormPage(
-                "subjectaccess/search.vm",
-                layout(caller, "Subject access request"),
-                new SearchView(url())));
+        "subjectaccess/search.vm",
+        layout(caller, "Subject access request"),
+        form -> new SearchView(url()));
   }
 
   private Response selectRecords(Caller caller, SubjectAccessForm request) {
@@ -70,9 +63,7 @@ public class SubjectAccessController extends AbstractController {
 
   private FormPage resultsPage(Caller caller, SubjectAccessForm request) {
     SubjectAccessResults results =
-        subjectAccessService
-            .search(caller.user(), request.query(), request.page())
-            .orElseThrow(NotFoundException::new);
+        found(subjectAccessService.search(caller.user(), request.query(), request.page()));
     return new FormPage(
         "subjectaccess/results.vm",
         layout(caller, "Select what to include"),
@@ -80,10 +71,7 @@ public class SubjectAccessController extends AbstractController {
   }
 
   private Response chooseNames(Caller caller, SubjectAccessForm request) {
-    BundlePreview preview =
-        subjectAccessService
-            .preview(caller.user(), request.selection())
-            .orElseThrow(NotFoundException::new);
+    BundlePreview preview = found(subjectAccessService.preview(caller.user(), request.selection()));
     FormPage page =
         new FormPage(
             "subjectaccess/choose.vm",

@@ -1,17 +1,14 @@
 package org.candour.web.reporting.board;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -21,22 +18,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows the board paper, and the review log, which has a single year's figures. */
 @Path("p/{partnership}/overview")
-@Controller
-@RequestScoped
-public class BoardOverviewController extends AbstractController {
+public class BoardOverviewController extends AbstractPageController {
 
   @Inject BoardOverviewService boardOverviewService;
 
   @GET
   public Response overview(@QueryParam("year") @Nullable String year) {
     if (year != null) {
-      ReviewLog log =
-          boardOverviewService.log(user(), Optional.of(year)).orElseThrow(NotFoundException::new);
+      ReviewLog log = found(boardOverviewService.log(user(), Optional.of(year)));
       return PageResponses.redirectTo(
           Urls.of("p", partnership, "overview", "reviews") + "?year=" + log.year().id());
     }
-    BoardOverviewService.Position overview =
-        boardOverviewService.today(user()).orElseThrow(NotFoundException::new);
+    BoardOverviewService.Position overview = found(boardOverviewService.today(user()));
     return PageResponses.show(
         "board/overview.vm",
         Page.of(overview.caller(), MenuSection.OVERVIEW, "Overview"),
@@ -46,10 +39,7 @@ public class BoardOverviewController extends AbstractController {
   @GET
   @Path("reviews")
   public Response log(@QueryParam("year") @Nullable String year) {
-    ReviewLog log =
-        boardOverviewService
-            .log(user(), Optional.ofNullable(year))
-            .orElseThrow(NotFoundException::new);
+    ReviewLog log = found(boardOverviewService.log(user(), Optional.ofNullable(year)));
     String overview = Urls.of("p", partnership, "overview");
     return PageResponses.show(
         "board/log.vm",

@@ -1,9 +1,7 @@
 package org.candour.web.reporting.board;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
@@ -21,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * Downloads the overview and the review log. It renders no page, so it is not an MVC controller.
  */
 @Path("p/{partnership}/overview/download")
-@RequestScoped
 public class BoardPaperDownload extends AbstractController {
 
   @Inject BoardOverviewService boardOverviewService;
@@ -47,15 +44,10 @@ public class BoardPaperDownload extends AbstractController {
   @RateLimited(RateLimit.EXPORT)
   public Response log(@QueryParam("year") @Nullable String year) {
     return DownloadResponses.workbook(
-        boardOverviewService
-            .log(user(), Optional.ofNullable(year))
-            .orElseThrow(NotFoundException::new)
-            .spreadsheet());
+        found(boardOverviewService.log(user(), Optional.ofNullable(year))).spreadsheet());
   }
 
   private GeneratedPaper paper(@Nullable String year, @Nullable String purpose) {
-    return boardOverviewService
-        .paper(user(), Optional.ofNullable(year), purpose != null)
-        .orElseThrow(NotFoundException::new);
+    return found(boardOverviewService.paper(user(), Optional.ofNullable(year), purpose != null));
   }
 }

@@ -1,17 +1,14 @@
 package org.candour.web.reporting.board;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.http.Heavy;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -19,16 +16,13 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /**
  * Asks for the paper's format and any text from the chair. The form goes to {@link
  * ChairTextDownload}.
  */
 @Path("p/{partnership}/overview/paper")
-@Controller
-@RequestScoped
-public class ChairTextController extends AbstractController {
+public class ChairTextController extends AbstractPageController {
   static final Control<String> TEXT =
       Control.narrative(BoardOverviewService.CHAIR_TEXT, "The chair’s text");
 
@@ -55,16 +49,13 @@ public class ChairTextController extends AbstractController {
 
   private FormFlow flow() {
     Caller caller = caller();
-    boolean takesText =
-        boardOverviewService.takesChairText(caller.user()).orElseThrow(NotFoundException::new);
+    boolean takesText = found(boardOverviewService.takesChairText(caller.user()));
     String overview = Urls.of("p", partnership, "overview");
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "board/paper.vm",
-                    Page.of(caller, MenuSection.OVERVIEW, "Download the board paper")
-                        .withBreadcrumbs(Link.to("Overview", overview)),
-                    new View(overview + "/paper/download", takesText)))
+            "board/paper.vm",
+            Page.of(caller, MenuSection.OVERVIEW, "Download the board paper")
+                .withBreadcrumbs(Link.to("Overview", overview)),
+            form -> new View(overview + "/paper/download", takesText))
         .controls(TEXT);
   }
 }

@@ -1,12 +1,9 @@
 package org.candour.web.reporting.board;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import org.candour.application.common.command.Outcome;
@@ -22,7 +19,6 @@ import org.candour.web.common.form.FormData;
 
 /** Downloads the board paper with the chair's text. An MVC controller cannot return a file. */
 @Path("p/{partnership}/overview/paper/download")
-@RequestScoped
 public class ChairTextDownload extends AbstractController {
   @Inject BoardOverviewService boardOverviewService;
 
@@ -35,7 +31,7 @@ public class ChairTextDownload extends AbstractController {
   /** A refused text is posted on to its form, which shows it with the reason. */
   @POST
   @Heavy
-  public Response download(FormData data, @Context HttpServletRequest request) {
+  public Response download(FormData data) {
     if (!CsrfCookie.ofThisService().isValid(request, data.verbatim("csrf"))) {
       throw new jakarta.mvc.security.CsrfValidationException("invalid form token");
     }

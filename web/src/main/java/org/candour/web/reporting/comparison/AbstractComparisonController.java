@@ -2,7 +2,6 @@ package org.candour.web.reporting.comparison;
 
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.QueryParam;
 import java.util.Optional;
 import java.util.function.Function;
@@ -55,10 +54,10 @@ public abstract class AbstractComparisonController extends AbstractController {
   }
 
   private Comparison find(Function<Comparison.Choice, Optional<Comparison>> compare) {
-    return compare
-        .apply(choice())
-        .or(() -> compare.apply(Comparison.Choice.of(Comparison.ALL_TYPES)))
-        .orElseThrow(NotFoundException::new);
+    return found(
+        compare
+            .apply(choice())
+            .or(() -> compare.apply(Comparison.Choice.of(Comparison.ALL_TYPES))));
   }
 
   private Comparison.Choice choice() {

@@ -1,6 +1,5 @@
 package org.candour.web.reporting.comparison;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -12,7 +11,6 @@ import org.candour.http.Heavy;
  * controller.
  */
 @Path("scrutiny/paper")
-@RequestScoped
 public class ComparisonDownload extends AbstractComparisonController {
 
   @GET

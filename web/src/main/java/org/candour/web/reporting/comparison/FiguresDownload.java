@@ -1,6 +1,5 @@
 package org.candour.web.reporting.comparison;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -13,7 +12,6 @@ import org.candour.http.RateLimited;
  * an MVC controller.
  */
 @Path("p/{partnership}/spreadsheets/figures")
-@RequestScoped
 public class FiguresDownload extends AbstractComparisonController {
 
   @GET

@@ -2,12 +2,9 @@ package org.candour.web.reporting.history;
 
 import static org.candour.web.common.form.QuestionControls.numberOrZero;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -26,7 +23,7 @@ import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reporting.history.PastReviewView;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -39,9 +36,7 @@ import org.candour.web.common.form.FormPage;
 
 /** Lists, shows and removes imported history. The scrutineer can only read it. */
 @Path("p/{partnership}/history")
-@Controller
-@RequestScoped
-public class HistoryController extends AbstractController {
+public class HistoryController extends AbstractPageController {
   private static final int MAX_FORM_BYTES = 256 * 1024;
   private static final Control<String> REASON = Control.text("reason");
   private static final Control<Integer> REVIEWS =
@@ -89,7 +84,7 @@ public class HistoryController extends AbstractController {
     List<String> ids = List.of(reviews.split(",", -1));
     return OpenActionsPage.of(
         caller,
-        historyService.withOpenActions(caller.user()).orElseThrow(NotFoundException::new).stream()
+        found(historyService.withOpenActions(caller.user())).stream()
             .filter(review -> reviews.isEmpty() || ids.contains(review.id()))
             .toList(),
         LondonTime.dayOf(now()));
@@ -97,11 +92,9 @@ public class HistoryController extends AbstractController {
 
   private static FormFlow trackingFlow(Caller caller, OpenActionsPage page) {
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "history/actions.vm",
-                    HistoryListPage.subpage(caller, "Give actions to their owners"),
-                    page))
+            "history/actions.vm",
+            HistoryListPage.subpage(caller, "Give actions to their owners"),
+            form -> page)
         .controls(page.controls());
   }
 
@@ -181,7 +174,7 @@ public class HistoryController extends AbstractController {
   }
 
   private List<Copy> copies(Optional<String> review, Optional<String> item) {
-    return historyService.previewRemoval(user(), review, item).orElseThrow(NotFoundException::new);
+    return found(historyService.previewRemoval(user(), review, item));
   }
 
   private static FormFlow removalFlow(Caller caller, Supplier<RemovalPage> removal) {
@@ -194,17 +187,15 @@ public class HistoryController extends AbstractController {
   }
 
   private static Optional<PastItem> item(PastReview review, String id) {
-    return id.isEmpty()
-        ? Optional.empty()
-        : Optional.of(review.item(id).orElseThrow(NotFoundException::new));
+    return id.isEmpty() ? Optional.empty() : Optional.of(found(review.item(id)));
   }
 
   private ListRows.Page<PastReviewView> reviews(Caller caller, boolean onlyDue, int page) {
-    return historyService.list(caller.user(), onlyDue, page).orElseThrow(NotFoundException::new);
+    return found(historyService.list(caller.user(), onlyDue, page));
   }
 
   private PastReviewView view(Caller caller, String id) {
-    return historyService.view(caller.user(), id).orElseThrow(NotFoundException::new);
+    return found(historyService.view(caller.user(), id));
   }
 
   private Caller manager() {

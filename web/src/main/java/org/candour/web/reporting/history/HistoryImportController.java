@@ -1,15 +1,10 @@
 package org.candour.web.reporting.history;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.common.imports.ImportResult;
@@ -19,7 +14,7 @@ import org.candour.application.reporting.history.HistoryContents;
 import org.candour.application.reporting.history.HistoryService;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -32,9 +27,7 @@ import org.candour.web.common.imports.ImportPage;
  * Imports past reviews, findings, recommendations or action plans from a spreadsheet or Word table.
  */
 @Path("p/{partnership}/history/import/{contents}")
-@Controller
-@RequestScoped
-public class HistoryImportController extends AbstractController {
+public class HistoryImportController extends AbstractPageController {
   private static final String WHICH_REVIEW =
       " A column can give the review’s reference, or you can select a review for each sheet.";
 
@@ -52,9 +45,9 @@ public class HistoryImportController extends AbstractController {
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response submit(FormData form, @Context HttpServletRequest http) {
+  public Response submit(FormData form) {
     Caller caller = caller();
-    return flow(caller).submit(form, UploadedFormFile.of(http), result -> saved(caller, result));
+    return flow(caller).submit(form, UploadedFormFile.of(request), result -> saved(caller, result));
   }
 
   private static Response saved(Caller caller, ImportResult result) {
@@ -69,11 +62,11 @@ public class HistoryImportController extends AbstractController {
   }
 
   private ImportFlow flow(Caller caller) {
-    HistoryContents contents = HistoryContents.of(code).orElseThrow(NotFoundException::new);
+    HistoryContents contents = found(HistoryContents.of(code));
     String title = "Import " + contents.noun();
     String list = HistoryListPage.url(caller);
     return new ImportFlow(
-        historyService.importer(caller.user(), contents).orElseThrow(NotFoundException::new),
+        found(historyService.importer(caller.user(), contents)),
         new ImportPage.Wording(
             "",
             title,

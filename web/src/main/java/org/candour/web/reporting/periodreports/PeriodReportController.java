@@ -1,10 +1,7 @@
 package org.candour.web.reporting.periodreports;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -14,7 +11,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeriodReportCommand;
@@ -26,7 +22,7 @@ import org.candour.application.reporting.periodreports.ReportTable;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -46,9 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the annual and highlight reports, shows one, and handles writing and sending it. */
 @Path("p/{partnership}/reports")
-@Controller
-@RequestScoped
-public class PeriodReportController extends AbstractController {
+public class PeriodReportController extends AbstractPageController {
 
   private static final String REPORT = "{register}/{period}";
 
@@ -61,7 +55,6 @@ public class PeriodReportController extends AbstractController {
 
   @Inject PeriodReportService periodReportService;
   @Inject AttachmentService attachments;
-  @Inject CaseService caseService;
 
   /** Lists the reports, or redirects to the one that a matter produces. */
   @GET
@@ -71,10 +64,7 @@ public class PeriodReportController extends AbstractController {
     Caller caller = caller();
     if (reference != null) {
       return PageResponses.redirectTo(
-          url(
-                  periodReportService
-                      .keyOf(caller.user(), reference)
-                      .orElseThrow(NotFoundException::new))
+          url(found(periodReportService.keyOf(caller.user(), reference)))
               + (section == null || section.isBlank() ? "" : Urls.of("sections", section)));
     }
     return PageResponses.show(
@@ -152,10 +142,8 @@ public class PeriodReportController extends AbstractController {
       @PathParam("period") String period,
       @PathParam("table") String id) {
     PeriodReportView report =
-        periodReportService
-            .withSources(user(), new ReportKey(type, period))
-            .orElseThrow(NotFoundException::new);
-    ReportTable table = report.table(id).orElseThrow(NotFoundException::new);
+        found(periodReportService.withSources(user(), new ReportKey(type, period)));
+    ReportTable table = found(report.table(id));
     return PageResponses.show(
         "periodreports/sources.vm",
         subpage(report, table.title()),
@@ -205,8 +193,7 @@ public class PeriodReportController extends AbstractController {
   private Response answerChallenge(
       ReportKey key, PeriodReportView report, String id, FormData data) {
     ChallengeAnswerForm answers =
-        new ChallengeAnswerForm(
-            caseService, user(), report.reference().orElseThrow(NotFoundException::new));
+        new ChallengeAnswerForm(caseService, user(), found(report.reference()));
     return editor(key, id, null).answer(report, data, saver(key, id), answers, () -> open(key));
   }
 
@@ -295,6 +282,6 @@ public class PeriodReportController extends AbstractController {
   }
 
   private PeriodReportView open(ReportKey key) {
-    return periodReportService.view(user(), key).orElseThrow(NotFoundException::new);
+    return found(periodReportService.view(user(), key));
   }
 }

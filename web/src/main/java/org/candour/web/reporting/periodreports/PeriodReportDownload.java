@@ -1,6 +1,5 @@
 package org.candour.web.reporting.periodreports;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -12,7 +11,6 @@ import org.candour.web.common.sections.SectionedDownload;
 
 /** Downloads a report on a period. */
 @Path("p/{partnership}/reports/{register}/{period}/download")
-@RequestScoped
 public class PeriodReportDownload extends SectionedDownload {
 
   @Inject PeriodReportService periodReportService;

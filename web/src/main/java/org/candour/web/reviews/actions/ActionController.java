@@ -1,8 +1,6 @@
 package org.candour.web.reviews.actions;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
@@ -13,7 +11,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
@@ -29,7 +26,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -43,9 +40,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The page of one action, where its owner reports progress and the business unit manages it. */
 @Path("p/{partnership}/cases/{reference}/actions/{number: \\d{1,9}}")
-@Controller
-@RequestScoped
-public class ActionController extends AbstractController {
+public class ActionController extends AbstractPageController {
   private static final Control<Progress> PROGRESS =
       Control.choice(
           "progress", List.of(Progress.values()), ActionPage::code, "Select the progress made");
@@ -57,7 +52,6 @@ public class ActionController extends AbstractController {
 
   @Inject NextTask nextTask;
   @Inject ActionService actionService;
-  @Inject CaseService caseService;
   @Inject AccessService accessService;
 
   @PathParam("number")
@@ -200,15 +194,10 @@ public class ActionController extends AbstractController {
 
   private ActionStatus actionToManage(CaseView view) {
     require(view.caller().canManageCases());
-    return view.assessment()
-        .plan()
-        .action(ActionView.id(number))
-        .orElseThrow(NotFoundException::new);
+    return found(view.assessment().plan().action(ActionView.id(number)));
   }
 
   private ActionView open() {
-    return actionService
-        .view(user(), reference, ActionView.id(number))
-        .orElseThrow(NotFoundException::new);
+    return found(actionService.view(user(), reference, ActionView.id(number)));
   }
 }

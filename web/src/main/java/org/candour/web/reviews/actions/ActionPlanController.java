@@ -1,17 +1,13 @@
 package org.candour.web.reviews.actions;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.assurance.learning.LearningService;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.reviews.actions.ActionService;
@@ -20,7 +16,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -30,13 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows a case's Actions and learning tab, and lets the business unit add to its action plan. */
 @Path("p/{partnership}/cases/{reference}/actions")
-@Controller
-@RequestScoped
-public class ActionPlanController extends AbstractController {
+public class ActionPlanController extends AbstractPageController {
 
   @Inject ActionService actionService;
   @Inject LearningService learningService;
-  @Inject CaseService caseService;
   @Inject AccessService accessService;
 
   @GET
@@ -105,8 +98,7 @@ public class ActionPlanController extends AbstractController {
   private ResponseForm responseForm(String number) {
     CaseView view = openToManage();
     ActionPlan plan = view.assessment().plan();
-    return new ResponseForm(
-        view, plan.recommendation("recommendation-" + number).orElseThrow(NotFoundException::new));
+    return new ResponseForm(view, found(plan.recommendation("recommendation-" + number)));
   }
 
   private CaseView openToManage() {

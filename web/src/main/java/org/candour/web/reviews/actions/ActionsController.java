@@ -1,8 +1,6 @@
 package org.candour.web.reviews.actions;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -11,7 +9,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Set;
-import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -21,7 +18,7 @@ import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -29,21 +26,17 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Lists actions across all cases. */
 @Path("p/{partnership}/actions")
-@Controller
-@RequestScoped
-public class ActionsController extends AbstractController {
+public class ActionsController extends AbstractPageController {
   @Inject ActionService actionService;
   @Inject BoardOverviewService boardOverviewService;
-  @Inject CaseService caseService;
   @Inject EmailAvailability email;
 
   @QueryParam("agency")
   @DefaultValue("")
-  String agency = "";
+  String owner = "";
 
   @QueryParam("type")
   @DefaultValue("")
@@ -63,18 +56,17 @@ public class ActionsController extends AbstractController {
   }
 
   private FormFlow flow(Caller caller, int page) {
-    ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
+    ActionSearchCriteria criteria = ActionFilterParams.of(owner, type, which, text);
     return FormFlow.of(
+        "actions/actions.vm",
+        Page.of(caller, MenuSection.ACTIONS, "Actions"),
         form ->
-            new FormPage(
-                "actions/actions.vm",
-                Page.of(caller, MenuSection.ACTIONS, "Actions"),
-                ActionsPage.of(
-                    actionService.listWithImported(user(), criteria, Math.max(1, page)),
-                    caller,
-                    criteria,
-                    LondonTime.dayOf(now()),
-                    boardOverviewService.overdueActions(user()).stream().toList())));
+            ActionsPage.of(
+                actionService.listWithImported(user(), criteria, Math.max(1, page)),
+                caller,
+                criteria,
+                LondonTime.dayOf(now()),
+                boardOverviewService.overdueActions(user()).stream().toList()));
   }
 
   /** Sends reminders for all overdue actions, with one command per case. */

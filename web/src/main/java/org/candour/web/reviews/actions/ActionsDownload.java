@@ -1,6 +1,5 @@
 package org.candour.web.reviews.actions;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -16,7 +15,6 @@ import org.candour.web.common.AbstractController;
  * controller.
  */
 @Path("p/{partnership}/actions/file")
-@RequestScoped
 public class ActionsDownload extends AbstractController {
   @Inject ActionService actionService;
 

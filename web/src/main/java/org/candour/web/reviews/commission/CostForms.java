@@ -23,7 +23,6 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormFrame;
-import org.candour.web.common.form.FormPage;
 
 /** The forms that set a review's budget and record its costs. */
 record CostForms(ReviewerSelection selection) {
@@ -51,8 +50,7 @@ record CostForms(ReviewerSelection selection) {
   public record CostView(FormFrame frame, List<Option> kinds, List<Option> commitments) {}
 
   FormFlow budgetFlow() {
-    return FormFlow.of(
-            form -> new FormPage("commission/budget.vm", selection.layout(), selection.frame()))
+    return FormFlow.of("commission/budget.vm", selection.layout(), form -> selection.frame())
         .controls(BUDGET, AGREED_BY, OVERRIDE_REASON)
         .refusals(atAnswers(BUDGET, AGREED_BY));
   }
@@ -72,7 +70,7 @@ record CostForms(ReviewerSelection selection) {
     if (!view.commitments().isEmpty()) {
       controls.add(commitment(data));
     }
-    return FormFlow.of(form -> new FormPage("commission/cost.vm", selection.layout(), view))
+    return FormFlow.of("commission/cost.vm", selection.layout(), form -> view)
         .controls(controls)
         .controls(OVERRIDE_REASON)
         .refusals(atAnswers(controls, List.of()));

@@ -7,7 +7,6 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormFrame;
-import org.candour.web.common.form.FormPage;
 
 /** The form that gives access to a reviewer who was appointed outside the service. */
 record InviteReviewerForm(ReviewerSelection selection) {
@@ -24,11 +23,9 @@ record InviteReviewerForm(ReviewerSelection selection) {
             .map(UninvitedReviewer::name)
             .orElse("");
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "commission/invite.vm",
-                    selection.layout(),
-                    new View(selection.frame(), NAME.find(form.data()).orElse(entered))))
+            "commission/invite.vm",
+            selection.layout(),
+            form -> new View(selection.frame(), NAME.find(form.data()).orElse(entered)))
         .controls(NAME, ADDRESS);
   }
 

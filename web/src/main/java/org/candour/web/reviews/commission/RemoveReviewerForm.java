@@ -13,7 +13,6 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormFrame;
-import org.candour.web.common.form.FormPage;
 
 /** The form that ends a reviewer's appointment. */
 record RemoveReviewerForm(ReviewerSelection selection) {
@@ -27,7 +26,7 @@ record RemoveReviewerForm(ReviewerSelection selection) {
 
   FormFlow flow() {
     View view = new View(selection.frame(), selection.reviewer().orElseThrow().name());
-    return FormFlow.of(form -> new FormPage("commission/end.vm", selection.layout(), view))
+    return FormFlow.of("commission/end.vm", selection.layout(), form -> view)
         .controls(REASON, OVERRIDE_REASON)
         .refusals(atAnswers(REASON));
   }

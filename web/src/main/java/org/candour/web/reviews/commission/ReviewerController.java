@@ -1,12 +1,8 @@
 package org.candour.web.reviews.commission;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -22,7 +18,7 @@ import org.candour.application.reviews.commission.CommissionView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -35,13 +31,10 @@ import org.candour.web.people.InvitationLinkPage;
  * the reviewer, the Overview.
  */
 @Path("p/{partnership}/cases/{reference}/reviewer")
-@Controller
-@RequestScoped
-public class ReviewerController extends AbstractController {
+public class ReviewerController extends AbstractPageController {
   @Inject NextTask nextTask;
   @Inject CommissionService commissionService;
   @Inject EmailAvailability email;
-  @Inject HttpServletRequest request;
 
   /** The form to show or submit. */
   @QueryParam("form")
@@ -50,7 +43,7 @@ public class ReviewerController extends AbstractController {
 
   @QueryParam("review")
   @DefaultValue("")
-  String review = "";
+  String selectedReview = "";
 
   @QueryParam("entry")
   @DefaultValue("")
@@ -100,7 +93,7 @@ public class ReviewerController extends AbstractController {
     if (action.isEmpty()) {
       return Optional.empty();
     }
-    return view.review(review)
+    return view.review(selectedReview)
         .map(found -> new ReviewerSelection(action.get(), view, found, entry))
         .filter(ReviewerSelection::isAvailable);
   }
@@ -147,6 +140,6 @@ public class ReviewerController extends AbstractController {
   }
 
   private CommissionView open() {
-    return commissionService.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(commissionService.view(user(), reference));
   }
 }

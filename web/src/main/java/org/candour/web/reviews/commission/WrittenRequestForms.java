@@ -13,7 +13,6 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormFrame;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.QuestionControls;
 
 /** The forms for a written request to the reviewer, and for their reply. */
@@ -25,8 +24,7 @@ record WrittenRequestForms(ReviewerSelection selection) {
   public record ReplyView(FormFrame frame, String request) {}
 
   FormFlow requestFlow() {
-    return FormFlow.of(
-            form -> new FormPage("commission/request.vm", selection.layout(), selection.frame()))
+    return FormFlow.of("commission/request.vm", selection.layout(), form -> selection.frame())
         .controls(REQUEST, BY, OVERRIDE_REASON)
         .refusals(atAnswers(REQUEST, BY));
   }
@@ -39,7 +37,7 @@ record WrittenRequestForms(ReviewerSelection selection) {
   FormFlow replyFlow() {
     ReplyView view =
         new ReplyView(selection.frame(), selection.request().orElseThrow().asked().text());
-    return FormFlow.of(form -> new FormPage("commission/reply.vm", selection.layout(), view))
+    return FormFlow.of("commission/reply.vm", selection.layout(), form -> view)
         .controls(REPLY, OVERRIDE_REASON)
         .refusals(atAnswers(REPLY));
   }

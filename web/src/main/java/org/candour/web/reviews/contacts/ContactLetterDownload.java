@@ -1,9 +1,7 @@
 package org.candour.web.reviews.contacts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
@@ -15,16 +13,15 @@ import org.candour.web.common.AbstractController;
 
 /** Downloads a letter to a family member or practitioner as a Word document. */
 @Path("p/{partnership}/cases/{reference}/contacts/people/{member}/letters/{letter}")
-@RequestScoped
 public class ContactLetterDownload extends AbstractController {
   @Inject ContactService contactService;
 
   @GET
   @Heavy
   public Response letter(@PathParam("member") String member, @PathParam("letter") String letter) {
-    return ContactLetter.of(letter)
-        .flatMap(kind -> contactService.letter(user(), reference, member, kind))
-        .map(DownloadResponses::word)
-        .orElseThrow(NotFoundException::new);
+    return DownloadResponses.word(
+        found(
+            ContactLetter.of(letter)
+                .flatMap(kind -> contactService.letter(user(), reference, member, kind))));
   }
 }

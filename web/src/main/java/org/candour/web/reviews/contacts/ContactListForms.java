@@ -17,7 +17,6 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormFrame;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.Question;
 
 /** The forms that name the lead contact, add a practitioner and close a promise. */
@@ -34,9 +33,7 @@ record ContactListForms(ContactsView view) {
   FormFlow leadFlow() {
     FormFrame frame = frame("Name the family contact", back() + "/lead");
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "contacts/lead.vm", layout(frame), new LeadView(frame, view.candidates())))
+            "contacts/lead.vm", layout(frame), form -> new LeadView(frame, view.candidates()))
         .controls(lead());
   }
 
@@ -53,11 +50,9 @@ record ContactListForms(ContactsView view) {
     FormFrame frame = frame("Add a practitioner", back() + "/practitioner");
     ContactQuestions questions = ContactQuestions.OF_NEW_PRACTITIONER;
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "contacts/practitioner.vm",
-                    layout(frame),
-                    new PractitionerView(frame, questions.toView(form.data(), form.errors()))))
+            "contacts/practitioner.vm",
+            layout(frame),
+            form -> new PractitionerView(frame, questions.toView(form.data(), form.errors())))
         .controls(questions.controls());
   }
 
@@ -68,7 +63,7 @@ record ContactListForms(ContactsView view) {
   FormFlow closingFlow(Promise promise) {
     FormFrame frame = frame("Close a promise", ContactUrls.promise(view, promise));
     ClosingView closing = new ClosingView(frame, promise.text().displayText());
-    return FormFlow.of(form -> new FormPage("contacts/close-promise.vm", layout(frame), closing))
+    return FormFlow.of("contacts/close-promise.vm", layout(frame), form -> closing)
         .controls(NOTE)
         .acceptingPastEvent();
   }

@@ -1,11 +1,8 @@
 package org.candour.web.reviews.contacts;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -14,7 +11,6 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.lists.ListRows;
@@ -28,7 +24,7 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -37,13 +33,10 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Shows and records contact with the family and practitioners. It is not found for other users. */
 @Path("p/{partnership}/cases/{reference}/contacts")
-@Controller
-@RequestScoped
-public class ContactsController extends AbstractController {
+public class ContactsController extends AbstractPageController {
   @Inject NextTask nextTask;
   @Inject ListService listService;
   @Inject ContactService contactService;
-  @Inject CaseService caseService;
 
   @GET
   public Response list() {
@@ -197,20 +190,19 @@ public class ContactsController extends AbstractController {
   }
 
   private static FormFlow stepFlow(ContactLogForms forms, ReviewStepKey key) {
-    return forms.stepFlow(
-        forms.view().stepFor(forms.person(), key).orElseThrow(NotFoundException::new));
+    return forms.stepFlow(found(forms.view().stepFor(forms.person(), key)));
   }
 
   private static Contact listedPerson(ContactsView view, String member) {
-    return view.contacts().person(member).orElseThrow(NotFoundException::new);
+    return found(view.contacts().person(member));
   }
 
   private static Promise promise(ContactsView view, String id) {
-    return view.contacts().promise(id).orElseThrow(NotFoundException::new);
+    return found(view.contacts().promise(id));
   }
 
   private ContactsView open() {
-    return contactService.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(contactService.view(user(), reference));
   }
 
   private ContactsView openToChange() {

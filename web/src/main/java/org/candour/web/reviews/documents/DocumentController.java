@@ -2,11 +2,8 @@ package org.candour.web.reviews.documents;
 
 import static org.candour.web.common.form.QuestionControls.numberOrZero;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -28,7 +25,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
@@ -40,9 +37,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The page of one document, on which a draft is circulated, commented on and answered. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/documents/{document}")
-@Controller
-@RequestScoped
-public class DocumentController extends AbstractController {
+public class DocumentController extends AbstractPageController {
   private static final Control<List<String>> BODIES =
       Control.checkboxes("bodies").required("Select who should comment");
   private static final Control<LocalDate> CLOSES =
@@ -56,9 +51,6 @@ public class DocumentController extends AbstractController {
 
   @Inject NextTask nextTask;
   @Inject DocumentService documentService;
-
-  @PathParam("review")
-  String review = "";
 
   @PathParam("document")
   String document = "";
@@ -167,7 +159,7 @@ public class DocumentController extends AbstractController {
           PageResponses.redirectTo(
               DeclarationLinks.url(view.caller(), reference, url(view.caller()))));
     }
-    DocumentView shown = documents.find(review, document).orElseThrow(NotFoundException::new);
+    DocumentView shown = found(documents.find(review, document));
     List<String> missing = documentService.missingSections(documents, shown).orElse(List.of());
     DocumentPage page = DocumentPage.of(documents, shown, missing, form.value("version"));
     return new FormPage("documents/document.vm", CaseHeader.subpage(view, page.name()), page);
@@ -178,6 +170,6 @@ public class DocumentController extends AbstractController {
   }
 
   private DocumentsView open() {
-    return documentService.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(documentService.view(user(), reference));
   }
 }

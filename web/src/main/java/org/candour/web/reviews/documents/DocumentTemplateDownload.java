@@ -1,9 +1,7 @@
 package org.candour.web.reviews.documents;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Downloads a blank form. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/document-templates/{type}/{form}")
-@RequestScoped
 public class DocumentTemplateDownload extends AbstractController {
   @Inject DocumentService documentService;
 
@@ -27,9 +24,7 @@ public class DocumentTemplateDownload extends AbstractController {
       @PathParam("type") String type,
       @PathParam("form") String form,
       @QueryParam("version") @Nullable Integer version) {
-    return documentService
-        .template(user(), Optional.ofNullable(version), type, form)
-        .map(DownloadResponses::word)
-        .orElseThrow(NotFoundException::new);
+    return DownloadResponses.word(
+        found(documentService.template(user(), Optional.ofNullable(version), type, form)));
   }
 }

@@ -1,10 +1,7 @@
 package org.candour.web.reviews.documents;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.CaseView;
@@ -13,23 +10,18 @@ import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FilesView;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 
 /** Lists the documents of a case that the user may see. */
 @Path("p/{partnership}/cases/{reference}/documents")
-@Controller
-@RequestScoped
-public class DocumentsController extends AbstractController {
+public class DocumentsController extends AbstractPageController {
 
   @Inject AttachmentService attachments;
 
   @GET
   public Response documents() {
-    FilesView files =
-        attachments
-            .list(user(), new AttachmentTarget.InCase(reference))
-            .orElseThrow(NotFoundException::new);
+    FilesView files = found(attachments.list(user(), new AttachmentTarget.InCase(reference)));
     CaseView view = files.inCase().orElseThrow();
     if (!view.toDeclare().isEmpty()) {
       String here = CaseHeader.url(view) + "/documents";

@@ -1,6 +1,5 @@
 package org.candour.web.reviews.publication;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -20,7 +19,6 @@ import org.candour.web.common.rendering.TemplateRenderer;
  * their forms.
  */
 @Path("public/{partnership}")
-@RequestScoped
 @PublicPage
 public class PublicSiteResource extends AbstractController {
   @Inject PublicPageService publicPage;

@@ -1,11 +1,8 @@
 package org.candour.web.reviews.publication;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
@@ -17,7 +14,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.http.Heavy;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -25,9 +22,7 @@ import org.candour.web.common.form.FormView;
 
 /** Shows a case's publication page, which opens from its Report tab. */
 @Path("p/{partnership}/cases/{reference}/publication")
-@Controller
-@RequestScoped
-public class PublicationController extends AbstractController {
+public class PublicationController extends AbstractPageController {
   @Inject PublicationService publications;
 
   /** Shows the page. {@code open} selects the release whose form is shown, as review/step. */
@@ -37,9 +32,7 @@ public class PublicationController extends AbstractController {
     Optional<PublicationView> found = publications.view(user(), reference);
     if (found.isEmpty()) {
       CaseView view = openCase();
-      if (view.toDeclare().isEmpty()) {
-        throw new NotFoundException();
-      }
+      require(!view.toDeclare().isEmpty());
       return PageResponses.redirectTo(
           DeclarationLinks.url(view.caller(), view.reference(), PublicationUrls.page(view)));
     }

@@ -1,18 +1,15 @@
 package org.candour.web.reviews.publication;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.Set;
 import org.candour.application.records.privacy.PrivacyNoticeService;
 import org.candour.application.reviews.publication.PublicPageService;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -23,9 +20,7 @@ import org.candour.web.common.form.FormPage;
 
 /** Lets the business unit see what is published, and turn the public page on or off. */
 @Path("p/{partnership}/publications")
-@Controller
-@RequestScoped
-public class PublicationsController extends AbstractController {
+public class PublicationsController extends AbstractPageController {
   @Inject PublicPageService publicPage;
   @Inject PrivacyNoticeService privacyNotices;
 
@@ -52,12 +47,10 @@ public class PublicationsController extends AbstractController {
   }
 
   private FormPage page() {
-    PublicPageService.Settings settings =
-        publicPage.settings(user()).orElseThrow(NotFoundException::new);
+    PublicPageService.Settings settings = found(publicPage.settings(user()));
     return new FormPage(
         "publication/publications.vm",
         Page.of(settings.caller(), MenuSection.BUSINESS, "Publications"),
-        PublicationsPage.of(
-            settings, privacyNotices.find(user()).orElseThrow(NotFoundException::new)));
+        PublicationsPage.of(settings, found(privacyNotices.find(user()))));
   }
 }

@@ -2,15 +2,11 @@ package org.candour.web.reviews.publication;
 
 import static org.candour.web.common.form.QuestionControls.numberOrZero;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.common.command.PublicationCommand;
@@ -24,7 +20,7 @@ import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
@@ -37,9 +33,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Handles preparing, confirming, publishing and withdrawing what one step publishes. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/publication/{step}")
-@Controller
-@RequestScoped
-public class ReleaseController extends AbstractController {
+public class ReleaseController extends AbstractPageController {
   private static final Control<String> REASON = Control.text("reason");
   private static final Control<String> CHECKER = Control.text("checker");
   private static final Control<Boolean> LOOKED = Control.checkbox("looked");
@@ -51,12 +45,6 @@ public class ReleaseController extends AbstractController {
   @Inject NextTask nextTask;
   @Inject PublicationService publications;
   @Inject EmailAvailability email;
-
-  @PathParam("review")
-  String review = "";
-
-  @PathParam("step")
-  String step = "";
 
   @GET
   public Response form() {
@@ -197,11 +185,9 @@ public class ReleaseController extends AbstractController {
 
   private FormFlow withdrawalFlow(PublicationView view) {
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "publication/withdraw.vm",
-                    CaseHeader.subpage(view.caseView(), "Withdraw the publication"),
-                    WithdrawReleasePage.of(view, release(view))))
+            "publication/withdraw.vm",
+            CaseHeader.subpage(view.caseView(), "Withdraw the publication"),
+            form -> WithdrawReleasePage.of(view, release(view)))
         .controls(URGENT, REASON, CommandOptionFields.OVERRIDE_REASON);
   }
 
@@ -230,14 +216,14 @@ public class ReleaseController extends AbstractController {
   }
 
   private PublicationView searchedView() {
-    return publications.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(publications.view(user(), reference));
   }
 
   private PublicationView view() {
-    return publications.viewWithoutSearch(user(), reference).orElseThrow(NotFoundException::new);
+    return found(publications.viewWithoutSearch(user(), reference));
   }
 
   private ReleaseView release(PublicationView view) {
-    return view.release(review, step).orElseThrow(NotFoundException::new);
+    return found(view.release(review, step));
   }
 }

@@ -1,11 +1,7 @@
 package org.candour.web.reviews.reports;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -17,7 +13,7 @@ import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
@@ -30,9 +26,7 @@ import org.candour.web.common.form.FormPage;
 
 /** Lets the business unit set the contact details and logo on letters and reports. */
 @Path("p/{partnership}/letterhead")
-@Controller
-@RequestScoped
-public class LetterheadController extends AbstractController {
+public class LetterheadController extends AbstractPageController {
 
   private static final Control<String> ADDRESS = Control.text("address");
   private static final Control<String> TELEPHONE = Control.text("telephone");
@@ -40,7 +34,6 @@ public class LetterheadController extends AbstractController {
   private static final Control<Boolean> REMOVE_LOGO = Control.checkbox("remove-logo");
 
   @Inject LetterheadService letterheadService;
-  @Inject HttpServletRequest request;
 
   @GET
   public Response form() {
@@ -95,7 +88,7 @@ public class LetterheadController extends AbstractController {
   }
 
   private LetterheadRow saved() {
-    return letterheadService.find(user()).orElseThrow(NotFoundException::new);
+    return found(letterheadService.find(user()));
   }
 
   private static FormPage page(Caller caller, LetterheadRow saved) {

@@ -1,6 +1,5 @@
 package org.candour.web.reviews.reports;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -15,7 +14,6 @@ import org.candour.web.common.AbstractController;
  * Serves the letterhead's logo for the preview. It renders no page, so it is not an MVC controller.
  */
 @Path("p/{partnership}/letterhead/logo")
-@RequestScoped
 public class LogoDownload extends AbstractController {
 
   @Inject LetterheadService letterheadService;

@@ -2,12 +2,9 @@ package org.candour.web.reviews.reports;
 
 import static org.candour.web.common.form.QuestionControls.numberOrZero;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.reviews.reports.ReportSection;
@@ -32,7 +28,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.NextTask;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -50,19 +46,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows a review's report, and handles editing it and signing it off. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/report")
-@Controller
-@RequestScoped
-public class ReportController extends AbstractController {
+public class ReportController extends AbstractPageController {
 
   private static final String REASON = "reason";
   private static final String CHAIR = "chair";
 
   @Inject NextTask nextTask;
   @Inject ReportService reportService;
-  @Inject CaseService caseService;
-
-  @PathParam("review")
-  String review = "";
 
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
   @GET
@@ -92,9 +82,7 @@ public class ReportController extends AbstractController {
       return PageResponses.redirectTo(
           Urls.of("p", partnership, "reports") + "?reference=" + Urls.encode(view.reference()));
     }
-    if (view.toDeclare().isEmpty()) {
-      throw new NotFoundException();
-    }
+    require(!view.toDeclare().isEmpty());
     return PageResponses.redirectTo(
         DeclarationLinks.url(
             view.caller(), view.reference(), ReportSummary.url(CaseHeader.url(view), review)));
@@ -223,7 +211,7 @@ public class ReportController extends AbstractController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response save(@PathParam("section") String id, FormData data) {
     ReportView report = open();
-    ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
+    ReportSection section = found(report.section(id));
     SectionFlow<ReportView> editor = editor(id);
     SectionFlow.Saver<ReportView> saver =
         (input, options) ->
@@ -287,12 +275,11 @@ public class ReportController extends AbstractController {
   }
 
   private ReportView open() {
-    return find().orElseThrow(NotFoundException::new);
+    return found(find());
   }
 
   private static FormFlow whole(ReportView report) {
-    return FormFlow.of(
-        form -> new FormPage("reports/report.vm", layout(report), ReportPage.of(report, form)));
+    return FormFlow.of("reports/report.vm", layout(report), form -> ReportPage.of(report, form));
   }
 
   private static SectionFlow<ReportView> editor(String id) {

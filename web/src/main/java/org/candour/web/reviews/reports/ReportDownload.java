@@ -1,9 +1,7 @@
 package org.candour.web.reviews.reports;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import java.util.Optional;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.document.write.pdf.GeneratedPaper;
@@ -11,13 +9,9 @@ import org.candour.web.common.sections.SectionedDownload;
 
 /** Downloads a review's report. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/report/download")
-@RequestScoped
 public class ReportDownload extends SectionedDownload {
 
   @Inject ReportService reportService;
-
-  @PathParam("review")
-  String review = "";
 
   @Override
   protected Optional<GeneratedPaper> paper() {

@@ -1,10 +1,7 @@
 package org.candour.web.reviews.reporttab;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.assurance.audit.AuditService;
@@ -16,14 +13,12 @@ import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.application.reviews.publication.PublicationService;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 
 /** Shows a case's Report tab. */
 @Path("p/{partnership}/cases/{reference}/report")
-@Controller
-@RequestScoped
-public class ReportTabController extends AbstractController {
+public class ReportTabController extends AbstractPageController {
   @Inject AuditService auditService;
   @Inject DocumentService documentService;
   @Inject CommissionService commissionService;
@@ -31,8 +26,7 @@ public class ReportTabController extends AbstractController {
 
   @GET
   public Response tab() {
-    DocumentsView documents =
-        documentService.view(user(), reference).orElseThrow(NotFoundException::new);
+    DocumentsView documents = found(documentService.view(user(), reference));
     CaseView view = documents.caseView();
     if (!view.toDeclare().isEmpty()) {
       String here = CaseHeader.url(view) + "/report";
@@ -43,7 +37,7 @@ public class ReportTabController extends AbstractController {
         CaseHeader.subpage(view, "Report"),
         ReportTabPage.of(
             documents,
-            commissionService.view(user(), reference).orElseThrow(NotFoundException::new),
+            found(commissionService.view(user(), reference)),
             publicationService.viewWithoutSearch(user(), reference),
             AuditView.auditIn(view).isPresent()
                 && auditService.view(user(), reference).filter(AuditView::hasReport).isPresent()));

@@ -1,8 +1,6 @@
 package org.candour.web.work.business;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -12,19 +10,16 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.work.business.OpenBusinessService;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Asks what kind of business to add, and leads to its form. */
 @Path("p/{partnership}/add-business")
-@Controller
-@RequestScoped
-public class AddBusinessController extends AbstractController {
+public class AddBusinessController extends AbstractPageController {
   @Inject OpenBusinessService businessService;
 
   /** View model of the question. */
@@ -57,11 +52,9 @@ public class AddBusinessController extends AbstractController {
 
   private static FormFlow flow(Caller caller, List<OpenBusinessService.Startable> groups) {
     return FormFlow.of(
-        form ->
-            new FormPage(
-                "business/add.vm",
-                OpenBusinessPage.subpage(caller, "Add business"),
-                new Choices(OpenBusinessPage.base(caller) + "/add-business", groups)));
+        "business/add.vm",
+        OpenBusinessPage.subpage(caller, "Add business"),
+        form -> new Choices(OpenBusinessPage.base(caller) + "/add-business", groups));
   }
 
   /** A report is already drafted for each period, so it starts with choosing one. */

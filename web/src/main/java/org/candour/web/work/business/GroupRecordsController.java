@@ -1,37 +1,29 @@
 package org.candour.web.work.business;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.DutyService;
-import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.work.business.GroupRecords;
 import org.candour.application.work.business.OpenBusinessService;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.meetings.bodies.BodyPage;
 
 /** Shows the work, meetings and records of a body or role. */
 @Path("p/{partnership}/groups/{body}")
-@Controller
-@RequestScoped
-public class GroupRecordsController extends AbstractController {
+public class GroupRecordsController extends AbstractPageController {
   @Inject OpenBusinessService businessService;
   @Inject DutyService dutyService;
-  @Inject MeetingService meetingService;
   @Inject BusinessService agendaService;
 
   @GET
   public Response show(@PathParam("body") String group) {
-    GroupRecords records =
-        businessService.records(user(), group).orElseThrow(NotFoundException::new);
+    GroupRecords records = found(businessService.records(user(), group));
     return PageResponses.show(
         "business/records.vm",
         OpenBusinessPage.subpage(records.caller(), records.work().group().name()),
@@ -42,7 +34,7 @@ public class GroupRecordsController extends AbstractController {
   private BodyPage meetings(BodyView view, GroupRecords records) {
     return BodyPage.of(
         view,
-        agendaService.upcoming(user(), view.body()).orElseThrow(NotFoundException::new),
+        found(agendaService.upcoming(user(), view.body())),
         meetingService.attendance(user(), view.body()),
         meetingService.bookableBodies(user()).contains(view.body()),
         records.now());

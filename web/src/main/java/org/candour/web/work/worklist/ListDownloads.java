@@ -1,6 +1,5 @@
 package org.candour.web.work.worklist;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -23,7 +22,6 @@ import org.candour.web.common.AbstractController;
  * an MVC controller.
  */
 @Path("p/{partnership}/spreadsheets")
-@RequestScoped
 public class ListDownloads extends AbstractController {
   @Inject ListService listService;
 

@@ -1,15 +1,12 @@
 package org.candour.web.work.worklist;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.MonthAhead;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -18,14 +15,12 @@ import org.candour.web.common.Urls;
 
 /** Serves the calendar of meetings and time limits. */
 @Path("p/{partnership}/meetings/month-ahead")
-@Controller
-@RequestScoped
-public class MonthAheadController extends AbstractController {
+public class MonthAheadController extends AbstractPageController {
   @Inject HomeService homeService;
 
   @GET
   public Response show() {
-    MonthAhead month = homeService.monthAhead(user()).orElseThrow(NotFoundException::new);
+    MonthAhead month = found(homeService.monthAhead(user()));
     return PageResponses.show(
         "meetings/month-ahead.vm",
         Page.of(month.caller(), MenuSection.MEETINGS, "The month ahead")

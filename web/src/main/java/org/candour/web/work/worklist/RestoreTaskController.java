@@ -1,8 +1,6 @@
 package org.candour.web.work.worklist;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -12,7 +10,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.function.Function;
 import org.candour.application.common.command.CompleteRestoreTask;
 import org.candour.application.work.home.RestoreTaskService;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -20,13 +18,10 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Tells the business unit what to repeat after a restore. */
 @Path("p/{partnership}/lost-work")
-@Controller
-@RequestScoped
-public class RestoreTaskController extends AbstractController {
+public class RestoreTaskController extends AbstractPageController {
   @Inject RestoreTaskService restoreTaskService;
 
   @GET
@@ -54,7 +49,7 @@ public class RestoreTaskController extends AbstractController {
     return restoreTaskService
         .view(user(), restore)
         .map(task -> RestoreTaskPage.of(user().partnership(), task))
-        .map(page -> FormFlow.of(form -> new FormPage("worklist/lost-work.vm", layout, page)))
+        .map(page -> FormFlow.of("worklist/lost-work.vm", layout, form -> page))
         .map(action)
         .orElseGet(() -> PageResponses.redirectTo(home()));
   }

@@ -1,11 +1,8 @@
 package org.candour.web.work.worklist;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
@@ -19,7 +16,7 @@ import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.HomeToday;
 import org.candour.application.work.worklist.ListService;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -28,9 +25,7 @@ import org.candour.web.common.PageResponses;
 
 /** Serves the home page and, when a filter or page number is given, the full task list. */
 @Path("p/{partnership}/work")
-@Controller
-@RequestScoped
-public class WorkController extends AbstractController {
+public class WorkController extends AbstractPageController {
   @Inject HomeService homeService;
   @Inject CommissionService commissionService;
   @Inject ListService listService;
@@ -52,7 +47,7 @@ public class WorkController extends AbstractController {
   }
 
   private Response home(TenantUser user) {
-    HomeToday view = homeService.today(user, email.hasServer()).orElseThrow(NotFoundException::new);
+    HomeToday view = found(homeService.today(user, email.hasServer()));
     HomePage page = HomePage.of(view, homeService.elsewhere(user, email.hasServer()));
     Page frame = Page.of(view.caller(), MenuSection.WORK, page.title());
     return view.caller().role() == PrimaryRole.REVIEWER
@@ -73,9 +68,7 @@ public class WorkController extends AbstractController {
 
   private WorkPage own(Caller caller, ListRows.WorkFilter.Due due, int page) {
     return WorkPage.own(
-        homeService
-            .tasks(caller.user(), due, page, email.hasServer())
-            .orElseThrow(NotFoundException::new),
+        found(homeService.tasks(caller.user(), due, page, email.hasServer())),
         caller,
         due,
         clock.instant());
