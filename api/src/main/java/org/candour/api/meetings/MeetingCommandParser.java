@@ -3,7 +3,6 @@ package org.candour.api.meetings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiFunction;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
@@ -61,11 +60,6 @@ public final class MeetingCommandParser {
           "erase", (json, duty) -> ErasureCommandParser.read(json));
 
   private MeetingCommandParser() {}
-
-  /** Returns the allowed values of {@code do}. */
-  public static Set<String> names() {
-    return PARSERS.keySet();
-  }
 
   /**
    * Parses a command to call a meeting of the body. Validation errors are collected in the form.

@@ -1,5 +1,7 @@
 package org.candour.api.policy;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -62,10 +64,6 @@ public record CaseDryRunResponse(
 
   /** A reason why cases cannot currently be migrated. */
   public record Staying(String says, Optional<String> remedy, List<String> cases, int unnamed) {}
-
-  private static Optional<String> nonEmpty(String text) {
-    return Optional.of(text).filter(value -> !value.isEmpty());
-  }
 
   public static CaseDryRunResponse of(DryRunView view) {
     return new CaseDryRunResponse(

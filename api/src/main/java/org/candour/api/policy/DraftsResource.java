@@ -30,6 +30,7 @@ import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetAsideDraftView;
 import org.candour.application.policy.VersionService;
+import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.config.cleanup.SavedTextCleaner;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.repair.ExampleChanges;
@@ -41,6 +42,7 @@ import org.candour.engine.validation.Strictness;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.proof.ByteString;
 
 /** REST endpoint for a partnership's policy drafts. Applies the same rules as the pages. */
 @Path("partnerships/{partnership}/drafts")
@@ -48,6 +50,7 @@ public class DraftsResource extends AbstractResource {
   private static final String YAML = "application/yaml";
   private static final int MAX_BODY_BYTES = 1024 * 1024;
 
+  @Inject DryRunService dryRunService;
   @Inject DraftService draftService;
   @Inject VersionService versionService;
   @Inject DraftReviewService reviews;
@@ -237,4 +240,24 @@ public class DraftsResource extends AbstractResource {
 
   /** Drafts, newest first. */
   public record DraftList(List<DraftResponse.DraftLine> drafts) implements JsonResponse {}
+
+  /** Starts a dry run of the draft's latest text on all open cases. */
+  @POST
+  @Path("{draft}/trial")
+  @RateLimited(RateLimit.TRIAL)
+  public Response startDryRun(@PathParam("draft") String draft) {
+    TenantUser user = user();
+    ByteString text = ByteString.utf8(requireDraft(draft).policy().text());
+    return Response.accepted(
+            CaseDryRunResponse.of(
+                found(dryRunService.begin(user, DryRunService.draft(draft), text))))
+        .build();
+  }
+
+  /** Returns the dry run's progress and findings. */
+  @GET
+  @Path("{draft}/trial")
+  public CaseDryRunResponse dryRunStatus(@PathParam("draft") String draft) {
+    return CaseDryRunResponse.of(found(dryRunService.view(user(), DryRunService.draft(draft))));
+  }
 }

@@ -2,14 +2,22 @@ package org.candour.api.policy;
 
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonResponse;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.common.command.PolicyVersionCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.policy.VersionService;
+import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
@@ -21,6 +29,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.proof.ByteString;
 
 /**
  * REST endpoint that checks a framework without publishing it, or runs examples against a published
@@ -32,8 +41,9 @@ public class FrameworkCheckResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 1024 * 1024;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(20);
 
+  @Inject DryRunService dryRunService;
+  @Inject VersionService versionService;
   @Inject PublishedFrameworkLoader published;
-  @Inject InstantSource clock;
 
   /** Validates a whole framework and runs its examples. */
   @POST
@@ -44,8 +54,7 @@ public class FrameworkCheckResource extends AbstractResource {
   public Trial framework(byte[] yaml) {
     PartnershipId here = caller().user().partnership();
     return runExamples(
-        new FrameworkReader()
-            .read(yaml, UploadContext.to(here, LondonTime.dayOf(clock.instant()))));
+        new FrameworkReader().read(yaml, UploadContext.to(here, LondonTime.dayOf(now()))));
   }
 
   /** Runs a separate document of examples against a published version. */
@@ -127,5 +136,36 @@ public class FrameworkCheckResource extends AbstractResource {
           result.status(),
           result.differences());
     }
+  }
+
+  /** Starts a dry run of the policy that submitting this text would propose. */
+  @POST
+  @Path("trial/cases")
+  @Consumes(YAML)
+  @MaxBodySize(MAX_BODY_BYTES)
+  @RateLimited(RateLimit.TRIAL)
+  public Response startDryRun(byte[] yaml) {
+    TenantUser user = user();
+    PolicyVersionCommand.ProposeText proposed =
+        new PolicyVersionCommand.ProposeText(
+            DraftsResource.decodeText(yaml), Optional.empty(), LocalDate.EPOCH, "", false);
+    return Response.accepted(
+            versionService
+                .mergeImport(user, proposed)
+                .map(text -> ByteString.utf8(text.policy().text()))
+                .flatMap(
+                    text -> dryRunService.begin(user, DryRunService.textOf(user.person()), text))
+                .map(CaseDryRunResponse::of)
+                .orElseThrow(ProblemException::notFound))
+        .build();
+  }
+
+  /** Returns the dry run's progress and findings. */
+  @GET
+  @Path("trial/cases")
+  public CaseDryRunResponse dryRunStatus() {
+    TenantUser user = user();
+    return CaseDryRunResponse.of(
+        found(dryRunService.view(user, DryRunService.textOf(user.person()))));
   }
 }

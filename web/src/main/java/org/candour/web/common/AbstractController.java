@@ -138,10 +138,6 @@ public abstract class AbstractController {
   }
 
   protected PartnershipId partnershipId() {
-    try {
-      return new PartnershipId(partnership);
-    } catch (IllegalArgumentException malformed) {
-      throw new NotFoundException(malformed);
-    }
+    return found(PartnershipId.parse(partnership));
   }
 }

@@ -10,8 +10,7 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.work.worklist.ListService;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.http.MaxBodySize;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -21,8 +20,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Puts a review's decision on the agenda of an existing or a new meeting. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/plan-meeting")
-public class AgendaController extends AbstractPageController {
-  @Inject NextTask nextTask;
+public class AgendaController extends AbstractTaskController {
   @Inject ListService listService;
   @Inject MeetingEmailWarning emailWarning;
 
@@ -42,11 +40,9 @@ public class AgendaController extends AbstractPageController {
       return flow.ifValid(data, () -> flow.show(data));
     }
     if (form.isNewMeeting(data)) {
-      return nextTask.after(user(), reference, () -> bookMeeting(form, flow, data));
+      return thenNextTask(() -> bookMeeting(form, flow, data));
     }
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow.submit(
                 data,

@@ -18,7 +18,6 @@ import org.candour.engine.text.NameComparator;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** The form for a person's telephone number and who covers for them. */
 record ContactDetailsForm(PersonId person, PeopleView view, Caller caller) {
@@ -42,7 +41,17 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller) {
       List<Option> colleagues) {}
 
   FormFlow flow() {
-    return FormFlow.of(form -> page())
+    return FormFlow.of(
+            "people/reach.vm",
+            PeopleUrls.subpage(caller, "Contact details"),
+            form ->
+                new View(
+                    PersonNames.nameOf(view.names(), person),
+                    person.equals(caller.user().person()),
+                    person.value(),
+                    PeopleUrls.people(caller) + "/reach",
+                    PeopleUrls.person(caller, person),
+                    colleagues()))
         .editing(stored())
         .controls(FROM, UNTIL)
         .refusalAt(HowToReach.TELEPHONE, TELEPHONE.name())
@@ -71,19 +80,6 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller) {
         person,
         TELEPHONE.find(data),
         data.person(BY.name()).map(by -> new CoverPeriod(by, FROM.get(data), UNTIL.get(data))));
-  }
-
-  private FormPage page() {
-    return new FormPage(
-        "people/reach.vm",
-        PeopleUrls.subpage(caller, "Contact details"),
-        new View(
-            PersonNames.nameOf(view.names(), person),
-            person.equals(caller.user().person()),
-            person.value(),
-            PeopleUrls.people(caller) + "/reach",
-            PeopleUrls.person(caller, person),
-            colleagues()));
   }
 
   /** Returns the other people who hold an appointment today. */

@@ -1,5 +1,7 @@
 package org.candour.api.assurance.audit;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +56,9 @@ public record AuditFormResponse(
             each ->
                 new Line(
                     each.getKey(),
-                    AuditResponse.given(each.getValue().answer()),
-                    AuditResponse.given(each.getValue().evidence()),
-                    AuditResponse.given(each.getValue().improvement())))
+                    nonEmpty(each.getValue().answer()),
+                    nonEmpty(each.getValue().evidence()),
+                    nonEmpty(each.getValue().improvement())))
         .toList();
   }
 }

@@ -1,5 +1,7 @@
 package org.candour.api.assurance.audit;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -79,9 +81,9 @@ public record AuditResponse(
                     new Subject(
                         subject.id(),
                         subject.label(),
-                        given(subject.name()),
+                        nonEmpty(subject.name()),
                         subject.born(),
-                        given(subject.number())))
+                        nonEmpty(subject.number())))
             .toList(),
         view.agencies().stream()
             .map(
@@ -105,13 +107,9 @@ public record AuditResponse(
                         concern.subject(),
                         concern.raised().entry().metadata().recorded(),
                         concern.text(),
-                        given(concern.sharedWith()),
+                        nonEmpty(concern.sharedWith()),
                         concern.sharedOn(),
-                        given(concern.action())))
+                        nonEmpty(concern.action())))
             .toList());
-  }
-
-  static Optional<String> given(String text) {
-    return Optional.of(text).filter(present -> !present.isEmpty());
   }
 }

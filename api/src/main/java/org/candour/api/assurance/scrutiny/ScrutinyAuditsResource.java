@@ -31,12 +31,12 @@ public class ScrutinyAuditsResource extends AbstractResource {
 
   static final int MAX_BODY_BYTES = 512 * 1024;
 
-  @Inject ScrutinyAuditService scrutinyAuditService;
+  @Inject ScrutinyAuditService audits;
   @Inject AttachmentService attachments;
 
   @GET
   public WorkspaceResponse list() {
-    return WorkspaceResponse.of(found(audits().workspace(user())));
+    return WorkspaceResponse.of(found(audits.workspace(user())));
   }
 
   @POST
@@ -48,7 +48,7 @@ public class ScrutinyAuditsResource extends AbstractResource {
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.createdWithoutETag(
-        audits().begin(user, command, options),
+        audits.begin(user, command, options),
         here,
         ScrutinyAuditView::reference,
         ScrutinyAuditResponse::of);
@@ -69,13 +69,13 @@ public class ScrutinyAuditsResource extends AbstractResource {
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
     return OutcomeResponses.okWithoutETag(
-        audits().execute(user(), reference, command, options), ScrutinyAuditResponse::of);
+        audits.execute(user(), reference, command, options), ScrutinyAuditResponse::of);
   }
 
   @GET
   @Path("{reference}/worksheets/{place}")
   public WorksheetResponse worksheet(@PathParam("place") int position) {
-    return WorksheetResponse.of(found(audits().worksheet(user(), reference, position)));
+    return WorksheetResponse.of(found(audits.worksheet(user(), reference, position)));
   }
 
   @GET
@@ -83,13 +83,13 @@ public class ScrutinyAuditsResource extends AbstractResource {
   @Produces(MediaType.WILDCARD)
   public Response file(@PathParam("place") int position, @PathParam("file") String file) {
     return DownloadResponses.file(
-        found(audits().file(user(), reference, position, file, attachments)));
+        found(audits.file(user(), reference, position, file, attachments)));
   }
 
   @GET
   @Path("{reference}/report")
   public ScrutinyAuditResponse.Report report() {
-    return audits()
+    return audits
         .report(user(), reference)
         .map(
             report ->
@@ -103,7 +103,7 @@ public class ScrutinyAuditsResource extends AbstractResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response word() {
-    return DownloadResponses.word(found(audits().paper(user(), reference)));
+    return DownloadResponses.word(found(audits.paper(user(), reference)));
   }
 
   @GET
@@ -111,14 +111,10 @@ public class ScrutinyAuditsResource extends AbstractResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response pdf() {
-    return DownloadResponses.pdf(found(audits().paper(user(), reference)));
+    return DownloadResponses.pdf(found(audits.paper(user(), reference)));
   }
 
   private ScrutinyAuditView audit() {
-    return found(audits().view(user(), reference));
-  }
-
-  private ScrutinyAuditService audits() {
-    return scrutinyAuditService;
+    return found(audits.view(user(), reference));
   }
 }

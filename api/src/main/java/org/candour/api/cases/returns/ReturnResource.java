@@ -10,14 +10,20 @@ import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.imports.ImportRequest;
+import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportSource;
+import org.candour.application.common.imports.TableImport;
+import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 
 /** REST endpoint for an agency's return in one step, available to that agency's staff. */
@@ -58,5 +64,22 @@ public class ReturnResource extends AbstractResource {
 
   private ReturnView requireReturn(TenantUser user) {
     return found(returnService.view(user, new ReturnLocator(reference, review, step, agency)));
+  }
+
+  /** Imports entries into the chronology of the draft. */
+  @POST
+  @Path("chronology/import")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
+  @Heavy
+  public Response importChronology(JsonRequest json) {
+    TenantUser user = user();
+    TableImport importer =
+        returnService
+            .view(user, new ReturnLocator(reference, review, step, agency))
+            .flatMap(view -> returnService.chronologyImporter(user, view))
+            .orElseThrow(ProblemException::notFound);
+    return OutcomeResponses.okWithoutETag(
+        ImportRequest.read(json, commandOptions().strictness()).run(importer), ImportResponse::of);
   }
 }

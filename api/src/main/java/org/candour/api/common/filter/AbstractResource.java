@@ -141,10 +141,6 @@ public abstract class AbstractResource {
   }
 
   private PartnershipId partnershipId() {
-    try {
-      return new PartnershipId(partnership);
-    } catch (IllegalArgumentException malformed) {
-      throw ProblemException.notFound();
-    }
+    return found(PartnershipId.parse(partnership));
   }
 }

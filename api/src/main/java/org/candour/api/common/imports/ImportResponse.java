@@ -1,5 +1,7 @@
 package org.candour.api.common.imports;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +84,7 @@ public record ImportResponse(
                         match.column(),
                         match.text(),
                         match.rows(),
-                        given(match.value()),
+                        nonEmpty(match.value()),
                         Optional.of(match.sheet()).filter(sheet -> sheet > 0)))
             .toList(),
         preview.columns().stream()
@@ -121,12 +123,11 @@ public record ImportResponse(
             .map(
                 column ->
                     new ColumnResponse(
-                        column.letter(), column.heading(), column.hidden(), given(column.target())))
+                        column.letter(),
+                        column.heading(),
+                        column.hidden(),
+                        nonEmpty(column.target())))
             .toList(),
         sheet.notes());
-  }
-
-  private static Optional<String> given(String id) {
-    return Optional.of(id).filter(text -> !text.isEmpty());
   }
 }

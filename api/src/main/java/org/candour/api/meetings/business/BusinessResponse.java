@@ -1,5 +1,7 @@
 package org.candour.api.meetings.business;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -90,7 +92,7 @@ public record BusinessResponse(
                         question.received(),
                         question.asker(),
                         question.text(),
-                        given(question.response())))
+                        nonEmpty(question.response())))
             .toList(),
         view.stream(),
         view.published());
@@ -101,10 +103,10 @@ public record BusinessResponse(
     return new ItemResponse(
         item.id(),
         item.details().title(),
-        given(item.details().summary()),
+        nonEmpty(item.details().summary()),
         item.details().business(),
         item.details().inPublic(),
-        given(item.details().exemption()),
+        nonEmpty(item.details().exemption()),
         item.standing().map(AgendaItem::id),
         item.standing().flatMap(AgendaItem::shows),
         shown.about().map(BusinessView.CaseLink::reference),
@@ -128,7 +130,7 @@ public record BusinessResponse(
                         outcome.sequence(),
                         outcome.outcome(),
                         item.closed().flatMap(ItemClosed::to),
-                        given(outcome.note()))),
+                        nonEmpty(outcome.note()))),
         shown.actions().stream()
             .map(
                 action ->
@@ -156,9 +158,5 @@ public record BusinessResponse(
                         vote.person().value(), vote.seat(), Optional.of(vote.ballot())))
             .toList(),
         motion.caveats());
-  }
-
-  private static Optional<String> given(String text) {
-    return Optional.of(text).filter(value -> !value.isEmpty());
   }
 }

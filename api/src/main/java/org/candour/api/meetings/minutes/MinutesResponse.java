@@ -1,5 +1,7 @@
 package org.candour.api.meetings.minutes;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -93,10 +95,6 @@ public record MinutesResponse(
         view.chairs().stream()
             .map(person -> new ConfirmerResponse(person.id(), person.name(), person.awayUntil()))
             .toList());
-  }
-
-  private static Optional<String> nonEmpty(String text) {
-    return Optional.of(text).filter(value -> !value.isEmpty());
   }
 
   private static MinutesPartResponse part(MinutesPart part) {

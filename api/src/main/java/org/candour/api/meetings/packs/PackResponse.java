@@ -1,5 +1,7 @@
 package org.candour.api.meetings.packs;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,10 +117,6 @@ public record PackResponse(
         nonEmpty(part.place().remarksAndNotes()),
         nonEmpty(part.note()),
         passages(part));
-  }
-
-  private static Optional<String> nonEmpty(String text) {
-    return Optional.of(text).filter(value -> !value.isEmpty());
   }
 
   private static List<PassageResponse> passages(PackView.Part part) {

@@ -16,7 +16,6 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.people.admin.NewPartnership;
 import org.candour.application.people.admin.OperatorAccessService;
@@ -86,11 +85,7 @@ public class OperatorResource extends AbstractResource {
   }
 
   private static PartnershipId id(String opened) {
-    try {
-      return new PartnershipId(opened);
-    } catch (IllegalArgumentException notOne) {
-      throw ProblemException.notFound();
-    }
+    return found(PartnershipId.parse(opened));
   }
 
   /** The partnerships hosted by the service. */

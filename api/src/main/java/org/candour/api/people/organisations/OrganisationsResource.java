@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.imports.ImportRequest;
+import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
@@ -21,11 +23,15 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportSource;
+import org.candour.application.common.imports.TableImport;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.EnrolledContact;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
 import org.candour.domain.body.Organisation;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
 
 /** REST endpoint for a partnership's directory of named organisations. */
 @Path("partnerships/{partnership}/organisations")
@@ -100,5 +106,19 @@ public class OrganisationsResource extends AbstractResource {
 
   private DirectoryView open() {
     return found(organisationService.view(user()));
+  }
+
+  /** Imports organisations and their contacts. */
+  @POST
+  @Path("import")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
+  @Heavy
+  public Response importTable(JsonRequest json) {
+    TenantUser user = user();
+    boolean handOver = !email.hasServer();
+    TableImport importer = found(organisationService.importer(user, handOver));
+    return OutcomeResponses.okWithoutETag(
+        ImportRequest.read(json, commandOptions().strictness()).run(importer), ImportResponse::of);
   }
 }

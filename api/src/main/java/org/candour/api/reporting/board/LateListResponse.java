@@ -1,5 +1,7 @@
 package org.candour.api.reporting.board;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -32,15 +34,15 @@ public record LateListResponse(
       return new ItemResponse(
           WireCodes.of(item.kind()),
           item.id(),
-          given(item.reference()),
-          given(item.source()),
-          given(titleOf(item)),
-          given(item.lead().owner()),
+          nonEmpty(item.reference()),
+          nonEmpty(item.source()),
+          nonEmpty(titleOf(item)),
+          nonEmpty(item.lead().owner()),
           item.dates().map(DueDates::first),
           item.dates().map(DueDates::current),
           WireCodes.of(item.standing()),
           item.statusText(),
-          given(item.reason()));
+          nonEmpty(item.reason()));
     }
   }
 
@@ -60,9 +62,5 @@ public record LateListResponse(
           item.title()
               + (item.lead().ofReview() ? "" : ": " + Sentence.uncapitalise(item.lead().name()));
     };
-  }
-
-  private static Optional<String> given(String text) {
-    return Optional.of(text).filter(value -> !value.isEmpty());
   }
 }

@@ -5,7 +5,6 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import java.time.InstantSource;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.reporting.comparison.Comparison;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 @Path("scrutiny")
 public class PartnershipComparisonResource extends AbstractResource {
   @Inject ComparisonService comparisonService;
-  @Inject InstantSource clock;
 
   /** Available only to users whom a partnership has appointed as scrutineer. */
   @GET
@@ -28,7 +26,7 @@ public class PartnershipComparisonResource extends AbstractResource {
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
     PersonId person = account();
     require(comparisonService.isScrutineer(person));
-    InclusiveDateRange period = ReportingPeriodParser.of(from, to, clock.instant());
+    InclusiveDateRange period = ReportingPeriodParser.of(from, to, now());
     return PartnershipComparisonResponse.of(
         period.from(), period.to(), comparisonService.liveReferrals(person, period));
   }

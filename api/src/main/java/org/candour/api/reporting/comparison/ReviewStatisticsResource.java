@@ -4,7 +4,6 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import java.time.InstantSource;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.reporting.comparison.ComparisonService;
@@ -16,14 +15,13 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/scrutiny")
 public class ReviewStatisticsResource extends AbstractResource {
   @Inject ComparisonService comparisonService;
-  @Inject InstantSource clock;
 
   /** Available to users who scrutinise or administer the partnership. */
   @GET
   @RateLimited(RateLimit.COMPARISON)
   public ReviewStatisticsResponse reviews(
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
-    InclusiveDateRange period = ReportingPeriodParser.of(from, to, clock.instant());
+    InclusiveDateRange period = ReportingPeriodParser.of(from, to, now());
     return ReviewStatisticsResponse.of(
         period.from(),
         period.to(),

@@ -14,13 +14,19 @@ import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
+import org.candour.api.common.imports.ImportRequest;
+import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportSource;
+import org.candour.application.common.imports.TableImport;
+import org.candour.application.reporting.history.HistoryContents;
 import org.candour.application.reporting.history.HistoryService;
+import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.jspecify.annotations.Nullable;
 
@@ -103,5 +109,21 @@ public class HistoryResource extends AbstractResource {
 
   private static Response removed(Outcome<Integer> outcome) {
     return OutcomeResponses.okWithoutETag(outcome, PastReviewResponse.RemovalResponse::new);
+  }
+
+  /** Imports past reviews, findings, recommendations or action plans. */
+  @POST
+  @Path("import/{contents}")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
+  @Heavy
+  public Response importTable(@PathParam("contents") String contents, JsonRequest json) {
+    TenantUser user = user();
+    TableImport importer =
+        found(HistoryContents.of(contents).flatMap(known -> historyService.importer(user, known)));
+    Optional<String> matchReason = json.optionalNarrative("matchReason");
+    return OutcomeResponses.okWithoutETag(
+        ImportRequest.read(json, commandOptions().strictness()).run(importer, matchReason),
+        ImportResponse::of);
   }
 }

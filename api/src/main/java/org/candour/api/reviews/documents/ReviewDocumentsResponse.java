@@ -1,5 +1,7 @@
 package org.candour.api.reviews.documents;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -96,8 +98,8 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
         shown.status(),
         version.file().id(),
         version.sequence(),
-        ifAny(version.fileName()),
-        ifAny(version.sha256()),
+        nonEmpty(version.fileName()),
+        nonEmpty(version.sha256()),
         shown.by(),
         version.attached().recorded());
   }
@@ -108,7 +110,7 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
         event.version(),
         List.copyOf(event.bodies()),
         event.closes(),
-        ifAny(shown.round().message()),
+        nonEmpty(shown.round().message()),
         shown.awaited());
   }
 
@@ -122,13 +124,9 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
         comment.event().agency(),
         comment.entry().metadata().recorded(),
         comment.event().nothing(),
-        ifAny(comment.where()),
-        ifAny(comment.text()),
+        nonEmpty(comment.where()),
+        nonEmpty(comment.text()),
         comment.reply().map(Comments.Reply::accepted),
-        comment.reply().flatMap(reply -> ifAny(reply.text())));
-  }
-
-  private static Optional<String> ifAny(String text) {
-    return Optional.of(text).filter(value -> !value.isEmpty());
+        comment.reply().flatMap(reply -> nonEmpty(reply.text())));
   }
 }

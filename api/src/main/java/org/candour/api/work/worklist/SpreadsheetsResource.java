@@ -8,7 +8,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +40,6 @@ public class SpreadsheetsResource extends AbstractResource {
   @Inject ListService listService;
   @Inject ActionService actionService;
   @Inject ComparisonService comparisonService;
-  @Inject InstantSource clock;
 
   /** Exports cases, newest first; {@code text} filters by reference prefix. */
   @GET
@@ -94,7 +92,7 @@ public class SpreadsheetsResource extends AbstractResource {
   @RateLimited(RateLimit.COMPARISON)
   public Response figures(
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
-    InclusiveDateRange period = ReportingPeriodParser.of(from, to, clock.instant());
+    InclusiveDateRange period = ReportingPeriodParser.of(from, to, now());
     return comparisonService
         .liveReferrals(tenantUser(), period)
         .map(

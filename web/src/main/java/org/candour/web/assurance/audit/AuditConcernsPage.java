@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.candour.application.assurance.audit.AuditView;
 import org.candour.domain.form.FieldKind;
@@ -101,14 +100,7 @@ public record AuditConcernsPage(
         .filter(field -> ids.contains(field.id()))
         .map(
             field -> {
-              Question question =
-                  Question.of(
-                      prefix + field.id(),
-                      field,
-                      Optional.empty(),
-                      false,
-                      form.data(),
-                      form.errors());
+              Question question = Question.of(prefix + field.id(), field, form);
               return field.kind() == FieldKind.NARRATIVE ? question.asRequired() : question;
             })
         .toList();

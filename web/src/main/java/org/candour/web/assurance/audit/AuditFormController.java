@@ -14,8 +14,7 @@ import org.candour.application.work.home.HomeService;
 import org.candour.engine.audit.Audit;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.http.MaxBodySize;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
@@ -25,8 +24,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The pages on which an agency answers an audit, and on which its grades are moderated. */
 @Path("p/{partnership}/cases/{reference}/audit")
-public class AuditFormController extends AbstractPageController {
-  @Inject NextTask nextTask;
+public class AuditFormController extends AbstractTaskController {
   @Inject AuditService auditService;
   @Inject HomeService homeService;
 
@@ -52,9 +50,7 @@ public class AuditFormController extends AbstractPageController {
           case "concern" -> urls.concerns() + "?about=" + Urls.encode(agency + "/" + subject);
           default -> urls.form(agency, subject);
         };
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             answerFlow(view)
                 .save(
@@ -102,9 +98,7 @@ public class AuditFormController extends AbstractPageController {
   public Response moderate(FormData form) {
     AuditFormView view = openToModerate(agency);
 
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             moderationFlow(view)
                 .save(

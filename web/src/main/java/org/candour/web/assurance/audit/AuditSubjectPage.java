@@ -57,9 +57,7 @@ public record AuditSubjectPage(
         FIELDS.stream()
             .map(
                 field -> {
-                  Question question =
-                      Question.of(
-                          field.id(), field, Optional.empty(), false, form.data(), form.errors());
+                  Question question = Question.of(field.id(), field, form);
                   return field.id().equals(AuditFields.NAME) ? question.asRequired() : question;
                 })
             .toList());

@@ -13,9 +13,8 @@ import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
@@ -27,8 +26,7 @@ import org.candour.web.people.InvitationLinkPage;
 
 /** The learning forms of a case or matter. They open from its Actions and learning tab. */
 @Path("p/{partnership}/cases/{reference}/learning")
-public class CaseLearningController extends AbstractPageController {
-  @Inject NextTask nextTask;
+public class CaseLearningController extends AbstractTaskController {
   @Inject LearningService learningService;
   @Inject EmailAvailability email;
 
@@ -64,9 +62,7 @@ public class CaseLearningController extends AbstractPageController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData fields) {
     CaseLearning learning = open();
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             route(learning)
                 .map(

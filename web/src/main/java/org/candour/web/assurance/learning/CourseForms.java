@@ -16,7 +16,6 @@ import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** The forms of a training course. */
 record CourseForms(LearningTarget target, CaseLearning.CourseView course) {
@@ -40,13 +39,12 @@ record CourseForms(LearningTarget target, CaseLearning.CourseView course) {
   LearningRoute findings(List<LearningItem> offered) {
     List<Option> options =
         offered.stream().map(this::option).sorted(Comparator.comparing(Option::label)).toList();
-    FormPage page =
-        new FormPage(
-            "learning/course-findings.vm",
-            target.layout("Link findings"),
-            new FindingsView(target, new CheckboxOptions(options)));
     return LearningRoute.singleStage(
-        FormFlow.of(form -> page).controls(TAUGHT),
+        FormFlow.of(
+                "learning/course-findings.vm",
+                target.layout("Link findings"),
+                form -> new FindingsView(target, new CheckboxOptions(options)))
+            .controls(TAUGHT),
         FormData.empty()
             .with(TAUGHT.name(), course.findings().stream().map(LearningItem::id).toList()),
         data -> new LearningCommand.LinkFindings(review(), data.all(TAUGHT.name())),
@@ -64,10 +62,9 @@ record CourseForms(LearningTarget target, CaseLearning.CourseView course) {
 
   /** Takes a pasted attendance list. */
   LearningRoute participants() {
-    FormPage page =
-        new FormPage("learning/participants.vm", target.layout("Add participants"), target);
     return LearningRoute.singleStage(
-        FormFlow.of(form -> page).controls(ATTENDANCE_LIST),
+        FormFlow.of("learning/participants.vm", target.layout("Add participants"), form -> target)
+            .controls(ATTENDANCE_LIST),
         FormData.empty(),
         data ->
             new LearningCommand.AddParticipants(review(), data.verbatim(ATTENDANCE_LIST.name())),
@@ -92,14 +89,16 @@ record CourseForms(LearningTarget target, CaseLearning.CourseView course) {
         survey.sent().isEmpty()
             ? "Send the survey of " + audience
             : "Remind " + audience + " who have not replied";
-    FormPage page =
-        new FormPage(
+    return LearningRoute.singleStage(
+        FormFlow.of(
             "learning/send-survey.vm",
             target.layout(title),
-            new SurveyView(
-                target, survey, Plural.count(survey.outstanding(), "person", "people"), emailed));
-    return LearningRoute.singleStage(
-        FormFlow.of(form -> page),
+            form ->
+                new SurveyView(
+                    target,
+                    survey,
+                    Plural.count(survey.outstanding(), "person", "people"),
+                    emailed)),
         FormData.empty(),
         data -> new LearningCommand.SendSurvey(review(), survey.audience(), !emailed),
         emailed ? FlashMessage.SURVEY_SENT : FlashMessage.REQUEST_REPEATED);
@@ -121,13 +120,11 @@ record CourseForms(LearningTarget target, CaseLearning.CourseView course) {
   }
 
   private LearningRoute remove(SurveyAudience audience, SurveyRepository.SurveyAnswer comment) {
-    FormPage page =
-        new FormPage(
+    return LearningRoute.singleStage(
+        FormFlow.of(
             "learning/remove-comment.vm",
             target.layout("Remove this comment?"),
-            new CommentView(target, comment.answer()));
-    return LearningRoute.singleStage(
-        FormFlow.of(form -> page),
+            form -> new CommentView(target, comment.answer())),
         FormData.empty(),
         data -> new LearningCommand.RemoveSurveyComment(review(), audience, comment.id()),
         FlashMessage.RECORDED);

@@ -20,7 +20,6 @@ import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /**
  * The forms of a learning event.
@@ -77,13 +76,12 @@ record EventForms(LearningTarget target, FlashMessage done) {
             .map(agency -> new Option(agency.id(), agency.name()))
             .sorted(Comparator.comparing(Option::label))
             .toList();
-    FormPage page =
-        new FormPage(
-            "learning/event.vm",
-            target.layout(title),
-            new DetailsView(target, new CheckboxOptions(agencies)));
     return LearningRoute.singleStage(
-        FormFlow.of(form -> page).controls(TITLE, STARTS, VENUE, INVITED),
+        FormFlow.of(
+                "learning/event.vm",
+                target.layout(title),
+                form -> new DetailsView(target, new CheckboxOptions(agencies)))
+            .controls(TITLE, STARTS, VENUE, INVITED),
         initial,
         this::arrangement,
         done);
@@ -117,11 +115,11 @@ record EventForms(LearningTarget target, FlashMessage done) {
 
   /** Asks before an event is cancelled. */
   LearningRoute cancel(SharedLearning event) {
-    FormPage page =
-        new FormPage(
-            "learning/cancel-event.vm", target.layout("Cancel this learning event?"), view(event));
     return LearningRoute.singleStage(
-        FormFlow.of(form -> page),
+        FormFlow.of(
+            "learning/cancel-event.vm",
+            target.layout("Cancel this learning event?"),
+            form -> view(event)),
         FormData.empty(),
         data -> new LearningCommand.CancelLearningMeeting(event.review(), event.id()),
         done);
@@ -129,15 +127,15 @@ record EventForms(LearningTarget target, FlashMessage done) {
 
   /** Records which agencies came. */
   LearningRoute attendance(SharedLearning event) {
-    FormPage page =
-        new FormPage("learning/attendance.vm", target.layout("Record attendance"), view(event));
     List<String> recorded =
         event.agencies().stream()
             .filter(agency -> event.isAt(SharedLearning.Stage.HELD) && !agency.absent())
             .map(SharedLearning.AgencyStatus::agency)
             .toList();
     return LearningRoute.singleStage(
-        FormFlow.of(form -> page).controls(ATTENDED),
+        FormFlow.of(
+                "learning/attendance.vm", target.layout("Record attendance"), form -> view(event))
+            .controls(ATTENDED),
         FormData.empty().with(ATTENDED.name(), recorded),
         data ->
             new LearningCommand.RecordLearningAttendance(

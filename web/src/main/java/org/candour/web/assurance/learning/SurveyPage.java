@@ -3,7 +3,6 @@ package org.candour.web.assurance.learning;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.assurance.learning.SurveyService;
 import org.candour.domain.form.Field;
@@ -60,14 +59,7 @@ public record SurveyPage(String status, String course, List<Question> questions)
   }
 
   private static Question question(Field field, FormView form) {
-    Question question =
-        Question.of(
-            FormAnswers.ANSWER + field.id(),
-            field,
-            Optional.empty(),
-            false,
-            form.data(),
-            form.errors());
+    Question question = Question.of(FormAnswers.ANSWER + field.id(), field, form);
     return field.options().isEmpty() ? question : question.asRequired();
   }
 

@@ -1,6 +1,5 @@
 package org.candour.web.assurance.scrutiny;
 
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -18,10 +17,9 @@ import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.engine.challenges.ChallengeSubjects;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -34,13 +32,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows and records a scrutineer's notes on a case and the partnership's answers. */
 @Path("p/{partnership}/cases/{reference}/scrutiny")
-public class ScrutinyNotesController extends AbstractPageController {
+public class ScrutinyNotesController extends AbstractTaskController {
   private static final Control<Note> KIND =
       Control.choice(
           "note", List.of(Note.values()), ScrutinyNotesPage::code, "Select the type of note");
   private static final Control<String> TEXT = text("text").required("Enter the note");
-
-  @Inject NextTask nextTask;
 
   @GET
   public Response read(@QueryParam("note") @Nullable String kind) {
@@ -65,7 +61,7 @@ public class ScrutinyNotesController extends AbstractPageController {
                       answered -> PageResponses.redirectTo(next, FlashMessage.CHALLENGE_ANSWERED));
       // A challenge that is answered beside another form leads back to that form.
       return next.equals(CaseHeader.url(view.caller(), reference))
-          ? nextTask.after(user(), reference, answer)
+          ? thenNextTask(answer)
           : answer.get();
     }
     Map<String, ChallengeSubject> subjects =

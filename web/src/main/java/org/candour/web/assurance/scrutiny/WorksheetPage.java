@@ -1,7 +1,6 @@
 package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
-import java.util.Optional;
 import org.candour.application.assurance.scrutiny.Worksheet;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
@@ -37,13 +36,7 @@ public record WorksheetPage(
         sheet.questions().stream()
             .map(
                 question ->
-                    Question.of(
-                        FormAnswers.ANSWER + question.field().id(),
-                        question.field(),
-                        Optional.empty(),
-                        false,
-                        form.data(),
-                        form.errors()))
+                    Question.of(FormAnswers.ANSWER + question.field().id(), question.field(), form))
             .map(question -> isNeeded(sheet, question) ? question.asRequired() : question)
             .toList(),
         sheet.files().stream()

@@ -16,9 +16,8 @@ import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.application.work.home.HomeService;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -31,11 +30,10 @@ import org.candour.web.common.form.FormPage;
  * agency.
  */
 @Path("p/{partnership}/cases/{reference}/access")
-public class AccessController extends AbstractPageController {
+public class AccessController extends AbstractTaskController {
   private static final String FORMS =
       "{what: give|refuse|end|conflict|conflict-ended|contact|answers|no-longer}";
 
-  @Inject NextTask nextTask;
   @Inject AccessService accessService;
   @Inject HomeService homeService;
 
@@ -64,8 +62,7 @@ public class AccessController extends AbstractPageController {
     Caller caller = caller();
     AccessForm form = new AccessForm(action, data);
     FormFlow flow = form.addChecks(flow(caller));
-    return nextTask.after(
-        user(), reference, () -> flow.ifValid(data, () -> execute(caller, form, flow)));
+    return thenNextTask(() -> flow.ifValid(data, () -> execute(caller, form, flow)));
   }
 
   private Response execute(Caller caller, AccessForm form, FormFlow flow) {

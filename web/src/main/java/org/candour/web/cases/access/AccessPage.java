@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.candour.application.cases.access.AccessView;
 import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.domain.form.Option;
-import org.candour.engine.access.AccessDecision;
 import org.candour.web.common.ContactCard;
 
 /**
@@ -22,30 +21,15 @@ public record AccessPage(
     String address,
     String back,
     List<AgencyCard> agencies,
-    List<Reader> readers,
-    List<Request> requests,
-    List<Excluded> excluded,
+    List<AccessView.Reader> readers,
+    List<AccessView.Waiting> requests,
+    List<AccessView.Excluded> excluded,
     List<Option> people,
     boolean canDecide,
     String decidingBody,
     boolean canDeclareConflicts,
     boolean canManage,
     List<ContactCard> contact) {
-  /** A person with access. Access that was granted on request can be revoked. */
-  public record Reader(
-      String person, String name, String capacity, List<String> accessReasons, boolean onRequest) {}
-
-  /** A pending access request. */
-  public record Request(
-      String person,
-      String name,
-      String capacity,
-      String reason,
-      String asked,
-      String lastDayField) {}
-
-  /** A person excluded from the case. */
-  public record Excluded(String person, String name, String since, String note) {}
 
   static AccessPage of(AccessView view, String address, Optional<BusinessUnitContact> contact) {
     return new AccessPage(
@@ -55,9 +39,9 @@ public record AccessPage(
         address + "/access",
         address,
         view.agencies().stream().map(AgencyCard::of).toList(),
-        view.readers().stream().map(AccessPage::reader).toList(),
-        view.waiting().stream().map(AccessPage::request).toList(),
-        view.excluded().stream().map(AccessPage::exclusion).toList(),
+        view.readers(),
+        view.waiting(),
+        view.excluded(),
         peopleWithoutConflict(view),
         view.answers(),
         view.together().orElse(""),
@@ -75,30 +59,8 @@ public record AccessPage(
         .toList();
   }
 
-  private static Excluded exclusion(AccessView.Excluded excluded) {
-    return new Excluded(
-        excluded.person(),
-        excluded.name(),
-        excluded.since().displayText(),
-        excluded.note().orElse(""));
-  }
-
-  private static Reader reader(AccessView.Reader reader) {
-    return new Reader(
-        reader.person(),
-        reader.name(),
-        reader.capacity(),
-        reader.accessReasons().stream().map(AccessDecision.AccessReason::message).toList(),
-        reader.onRequest().isPresent());
-  }
-
-  private static Request request(AccessView.Waiting waiting) {
-    return new Request(
-        waiting.person(),
-        waiting.name(),
-        waiting.capacity(),
-        waiting.reason().orElse("The reason was erased."),
-        waiting.asked().displayText(),
-        AccessForm.UNTIL + waiting.person());
+  /** Names the date field of a request. */
+  public String lastDayField(AccessView.Waiting request) {
+    return AccessForm.UNTIL + request.person();
   }
 }

@@ -16,7 +16,6 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /**
  * Handles a request for access to a case, identified by its reference. The response does not reveal
@@ -56,16 +55,12 @@ public class AccessRequestController extends AbstractPageController {
   }
 
   static FormFlow flow(Caller caller) {
-    return FormFlow.of(form -> page(caller))
+    return FormFlow.of(
+            "access/ask.vm",
+            Page.of(caller, MenuSection.CASES, "Request access to a case")
+                .withBreadcrumbs(Link.to("Cases", caseListUrl(caller))),
+            form -> new View(Urls.inPartnership(caller, "ask-access"), caseListUrl(caller)))
         .controls(CASE_REFERENCE, REASON)
         .refusalsAt(REASON.name());
-  }
-
-  private static FormPage page(Caller caller) {
-    return new FormPage(
-        "access/ask.vm",
-        Page.of(caller, MenuSection.CASES, "Request access to a case")
-            .withBreadcrumbs(Link.to("Cases", caseListUrl(caller))),
-        new View(Urls.inPartnership(caller, "ask-access"), caseListUrl(caller)));
   }
 }

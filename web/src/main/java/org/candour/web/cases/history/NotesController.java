@@ -17,8 +17,7 @@ import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
@@ -28,10 +27,9 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The forms on the History tab for shared notes, and for the user's private notes and tasks. */
 @Path("p/{partnership}/cases/{reference}/notes")
-public class NotesController extends AbstractPageController {
+public class NotesController extends AbstractTaskController {
   private static final String SHARED_TEXT = "shared-text";
 
-  @Inject NextTask nextTask;
   @Inject CaseOverviewService caseOverviewService;
   @Inject NoteService noteService;
   @Inject SharedNoteService sharedNoteService;
@@ -62,9 +60,7 @@ public class NotesController extends AbstractPageController {
     Optional<PrivateNote> edited = findNote(notes, data.text(PrivateNoteForm.NOTE));
     FormFlow flow =
         flow(view, notes, edited).controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow.merge(
                 data,

@@ -20,10 +20,9 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
@@ -35,9 +34,8 @@ import org.candour.web.people.InvitationLinkPage;
 
 /** Requests returns from agencies, and chases those that are outstanding. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/agencies")
-public class AgencyRequestController extends AbstractPageController {
+public class AgencyRequestController extends AbstractTaskController {
 
-  @Inject NextTask nextTask;
   @Inject ReturnRequestService returnRequestService;
   @Inject OrganisationService organisationService;
   @Inject AccessService accessService;
@@ -72,9 +70,7 @@ public class AgencyRequestController extends AbstractPageController {
     CaseView view = open();
     require(view.caller().canManageCases());
     RequestTarget target = target(view, form);
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             form.is("do", "remind")
                 ? chase(view, target, form)

@@ -27,10 +27,9 @@ import org.candour.domain.form.Option;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -47,14 +46,13 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  * sent or withdrawn.
  */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return")
-public class ReturnController extends AbstractPageController {
+public class ReturnController extends AbstractTaskController {
   private static final FieldError UNSEEN_CHANGES =
       FieldError.input(
           "",
           "This return was changed in another tab or by someone else. Both sets of changes are shown below. Check them, then send it again");
   private static final String NIL = "nil";
 
-  @Inject NextTask nextTask;
   @Inject AccessService accessService;
   @Inject ReturnService returnService;
   @Inject HomeService homeService;
@@ -210,9 +208,7 @@ public class ReturnController extends AbstractPageController {
   }
 
   private Response execute(ReturnForm form, ReturnCommand command, FlashMessage message) {
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             execute(
                 form,

@@ -133,15 +133,6 @@ public record ReturnPage(
    */
   public record FileLine(String name, String href, String by, String removeUrl) {}
 
-  static ReturnPage of(
-      ReturnView view,
-      List<FileView> files,
-      FormData formData,
-      List<FieldError> errors,
-      Instant now) {
-    return of(view, files, formData, errors, now, 1);
-  }
-
   /** Builds the page with one page of a long chronology that has been sent. */
   static ReturnPage of(
       ReturnView view,

@@ -167,13 +167,7 @@ public record UploadCheckPage(
             field ->
                 rows.add(
                     answer(
-                        Question.of(
-                            ReturnForm.OPTION,
-                            field,
-                            Optional.empty(),
-                            false,
-                            form.data(),
-                            form.errors()),
+                        Question.of(ReturnForm.OPTION, field, form),
                         field,
                         upload.reading().response(),
                         form)));

@@ -1,6 +1,5 @@
 package org.candour.web.cases.steps;
 
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -18,10 +17,9 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.DelayCard;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
@@ -31,7 +29,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Records, reviews or ends the delay of a review. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/delay")
-public class DelayController extends AbstractPageController {
+public class DelayController extends AbstractTaskController {
   private static final String SELECT_CAUSE = "Select what is holding up the review";
   private static final Control<DelayKind> CAUSE =
       Control.choice("cause", List.of(DelayKind.values()), DelayKind::name, SELECT_CAUSE)
@@ -46,8 +44,6 @@ public class DelayController extends AbstractPageController {
   private static final Control<LocalDate> ENDED =
       Control.date("ended", "The end of the delay").required("Enter the date the delay ended");
 
-  @Inject NextTask nextTask;
-
   public record View(
       String caption, String title, String action, String back, boolean open, List<Option> kinds) {}
 
@@ -60,9 +56,7 @@ public class DelayController extends AbstractPageController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response save(FormData sent) {
     CaseView view = openCase();
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow(view, review)
                 .save(
@@ -85,9 +79,7 @@ public class DelayController extends AbstractPageController {
   @Path("end")
   public Response end(FormData data) {
     CaseView view = openCase();
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             endFlow(view, review)
                 .submit(

@@ -1,6 +1,5 @@
 package org.candour.web.cases.steps;
 
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -8,9 +7,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -22,8 +20,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  * entry.
  */
 @Path("p/{partnership}/cases/{reference}/facts")
-public class FactsController extends AbstractPageController {
-  @Inject NextTask nextTask;
+public class FactsController extends AbstractTaskController {
 
   /**
    * View model of the form.
@@ -55,9 +52,7 @@ public class FactsController extends AbstractPageController {
     if (form.hasConcurrentEdits()) {
       return form.showConflict();
     }
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             form.flow()
                 .submit(

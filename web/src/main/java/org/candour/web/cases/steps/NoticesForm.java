@@ -14,7 +14,6 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** The form that emails or records several notices at once. */
 record NoticesForm(
@@ -33,7 +32,15 @@ record NoticesForm(
   }
 
   FormFlow flow() {
-    return FormFlow.of(form -> page())
+    return FormFlow.of(
+            "cases/steps/notices.vm",
+            CaseHeader.subpage(view, "Send the notices"),
+            form ->
+                new NoticesPage(
+                    CaseHeader.name(view),
+                    url(target.step(), target.act()),
+                    caseUrl(),
+                    notices.stream().map(this::describe).toList()))
         .controls(
             notices.stream()
                 .map(
@@ -57,17 +64,6 @@ record NoticesForm(
         .filter(notice -> data.is(field(notice), option))
         .map(NoticeView::step)
         .toList();
-  }
-
-  private FormPage page() {
-    return new FormPage(
-        "cases/steps/notices.vm",
-        CaseHeader.subpage(view, "Send the notices"),
-        new NoticesPage(
-            CaseHeader.name(view),
-            url(target.step(), target.act()),
-            caseUrl(),
-            notices.stream().map(this::describe).toList()));
   }
 
   private NoticesPage.Notice describe(NoticeView notice) {

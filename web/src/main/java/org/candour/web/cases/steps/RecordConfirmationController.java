@@ -1,6 +1,5 @@
 package org.candour.web.cases.steps;
 
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -12,19 +11,17 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Lets a user confirm or dispute what was recorded of a meeting. */
 @Path("p/{partnership}/cases/{reference}/history/{place}/meeting")
-public class RecordConfirmationController extends AbstractPageController {
+public class RecordConfirmationController extends AbstractTaskController {
   /** A user who confirms the record chooses that it is right. */
   private static final Map<String, Answer> ANSWERS =
       Map.of(
@@ -40,8 +37,6 @@ public class RecordConfirmationController extends AbstractPageController {
           .map(Map.Entry::getValue);
   private static final Control<String> TEXT = Control.narrative("text", "The reason");
 
-  @Inject NextTask nextTask;
-
   @PathParam("place")
   long sequence;
 
@@ -54,9 +49,7 @@ public class RecordConfirmationController extends AbstractPageController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response submit(FormData data) {
     CaseView view = openCase();
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow(view)
                 .reloading(() -> flow(openCase()))
@@ -72,13 +65,11 @@ public class RecordConfirmationController extends AbstractPageController {
   }
 
   private FormFlow flow(CaseView view) {
-    return FormFlow.of(form -> page(view)).controls(ANSWER, TEXT).refusalsAt(ANSWER.name());
-  }
-
-  private FormPage page(CaseView view) {
-    return new FormPage(
-        "cases/steps/recorded.vm",
-        CaseHeader.subpage(view, "Confirm the record of the meeting"),
-        found(RecordConfirmationPage.of(view, sequence)));
+    return FormFlow.of(
+            "cases/steps/recorded.vm",
+            CaseHeader.subpage(view, "Confirm the record of the meeting"),
+            form -> found(RecordConfirmationPage.of(view, sequence)))
+        .controls(ANSWER, TEXT)
+        .refusalsAt(ANSWER.name());
   }
 }

@@ -41,12 +41,11 @@ import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.JointReviews;
-import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.cases.ReviewUrls;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -64,7 +63,7 @@ import org.candour.web.reviews.reports.ReportSummary;
 
 /** Serves the form for each action on a step of a review. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/{act}")
-public class StepController extends AbstractPageController {
+public class StepController extends AbstractTaskController {
 
   /** The action that completes a duty. */
   private static final String DO = "do";
@@ -75,7 +74,6 @@ public class StepController extends AbstractPageController {
   /** The action that deals with all the notices of a decision. */
   private static final String NOTICES = "notices";
 
-  @Inject NextTask nextTask;
   @Inject AuditService auditService;
   @Inject ReportService reportService;
   @Inject NoticeService noticeService;
@@ -248,7 +246,7 @@ public class StepController extends AbstractPageController {
   @AcceptsFileUpload(besideAnswers = StepUploads.MAX_BYTES)
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
-    return nextTask.after(user(), reference, () -> submit(data));
+    return thenNextTask(() -> submit(data));
   }
 
   private Response submit(FormData data) {

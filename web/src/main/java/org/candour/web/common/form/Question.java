@@ -142,6 +142,11 @@ public record Question(
         errors);
   }
 
+  /** Builds an optional question that does not offer "Not known". */
+  public static Question of(String name, Field field, FormView form) {
+    return of(name, field, Optional.empty(), false, form.data(), form.errors());
+  }
+
   /** Whether a question of a step or decision needs a "Not known" control. */
   public static boolean offersNotKnown(PathwayQuestion question) {
     FieldKind kind = question.field().kind();

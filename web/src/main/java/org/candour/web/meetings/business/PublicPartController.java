@@ -20,7 +20,6 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The page for a public meeting's stream, questions from the public and publication. */
@@ -94,16 +93,14 @@ public class PublicPartController extends AbstractPageController {
   }
 
   private FormFlow flow(BusinessView view) {
-    return FormFlow.of(form -> page(view))
+    return FormFlow.of(
+            "meetings/business/public.vm",
+            BusinessPages.layout(view, "Stream, public questions and publication"),
+            form ->
+                PublicPartPage.of(
+                    view, preview(), publications.ofMeeting(user(), body, meeting).view()))
         .controls(LINK, ASKER, QUESTION, RECEIVED, CHECKER, REASON, LOOKED)
         .version(view.tag());
-  }
-
-  private FormPage page(BusinessView view) {
-    return new FormPage(
-        "meetings/business/public.vm",
-        BusinessPages.layout(view, "Stream, public questions and publication"),
-        PublicPartPage.of(view, preview(), publications.ofMeeting(user(), body, meeting).view()));
   }
 
   private BusinessService.Preview preview() {

@@ -72,12 +72,12 @@ public class SubjectAccessController extends AbstractPageController {
 
   private Response chooseNames(Caller caller, SubjectAccessForm request) {
     BundlePreview preview = found(subjectAccessService.preview(caller.user(), request.selection()));
-    FormPage page =
-        new FormPage(
-            "subjectaccess/choose.vm",
-            layout(caller, "Choose files and names"),
-            ChoicesPage.of(url(), request, preview));
-    FormFlow flow = FormFlow.of(form -> page).check(data -> request.redactionErrors());
+    FormFlow flow =
+        FormFlow.of(
+                "subjectaccess/choose.vm",
+                layout(caller, "Choose files and names"),
+                form -> ChoicesPage.of(url(), request, preview))
+            .check(data -> request.redactionErrors());
     return flow.ifValid(
         request.fields(),
         () ->
@@ -87,12 +87,11 @@ public class SubjectAccessController extends AbstractPageController {
   }
 
   private Response offerDownloads(Caller caller, SubjectAccessForm request, BundlePreview preview) {
-    FormPage page =
-        new FormPage(
+    return FormFlow.of(
             "subjectaccess/download.vm",
             layout(caller, "Download the bundle"),
-            DownloadPage.of(url(), request, preview));
-    return FormFlow.of(form -> page).show(request.fields());
+            form -> DownloadPage.of(url(), request, preview))
+        .show(request.fields());
   }
 
   private static Page layout(Caller caller, String title) {

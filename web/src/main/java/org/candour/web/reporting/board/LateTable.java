@@ -20,7 +20,7 @@ public record LateTable(
   static LateTable of(Caller caller, PaperLayout paper) {
     return new LateTable(
         caller.framework().name(),
-        Urls.of("p", caller.user().partnership().value()),
+        Urls.inPartnership(caller),
         paper.ofKind(PaperBlock.Kind.VERDICT).findFirst().orElseThrow(),
         paper.late());
   }

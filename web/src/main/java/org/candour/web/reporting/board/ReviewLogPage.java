@@ -22,7 +22,7 @@ public record ReviewLogPage(
   public record Line(Link review, List<String> cells) {}
 
   public static ReviewLogPage of(ReviewLog log) {
-    String base = Urls.of("p", log.caller().user().partnership().value());
+    String base = Urls.inPartnership(log.caller());
     return new ReviewLogPage(
         log.year().label(),
         base + "/overview/download/reviews?year=" + log.year().id(),

@@ -71,7 +71,7 @@ public record HistoryListPage(
 
   /** Returns the URL of the list. */
   public static String url(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), "history");
+    return Urls.inPartnership(caller, "history");
   }
 
   /** Returns the layout of a page below the list. */

@@ -43,7 +43,7 @@ public record OpenActionsPage(List<Row> rows, String action, List<Option> agenci
   }
 
   static String trackedUrl(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value(), ACTIONS);
+    return Urls.inPartnership(caller, ACTIONS);
   }
 
   /** Returns how many rows can be selected, from the first. */

@@ -105,7 +105,7 @@ public record PastReviewPage(
   }
 
   private static String base(Caller caller) {
-    return Urls.of("p", caller.user().partnership().value());
+    return Urls.inPartnership(caller);
   }
 
   private static List<Detail> details(PastReviewView view) {

@@ -1,6 +1,7 @@
 package org.candour.web.reporting.periodreports;
 
 import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -57,6 +58,14 @@ public class PeriodReportController extends AbstractPageController {
   @Inject AttachmentService attachments;
 
   /** Lists the reports, or redirects to the one that a matter produces. */
+  @PathParam("register")
+  @DefaultValue("")
+  String type = "";
+
+  @PathParam("period")
+  @DefaultValue("")
+  String period = "";
+
   @GET
   public Response list(
       @QueryParam("reference") @Nullable String reference,
@@ -77,18 +86,13 @@ public class PeriodReportController extends AbstractPageController {
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
   @GET
   @Path(REPORT)
-  public Response report(
-      @PathParam("register") String type,
-      @PathParam("period") String period,
-      @QueryParam("preview") @Nullable String preview,
-      @QueryParam("done") @Nullable String done) {
-    ReportKey key = new ReportKey(type, period);
-    PeriodReportView report = open(key);
+  public Response report(@QueryParam("preview") @Nullable String preview) {
+    PeriodReportView report = open();
     if (preview != null || !report.isBeingWritten()) {
-      return FormFlow.of(form -> reportPage(report, done)).show();
+      return FormFlow.of(form -> reportPage(report)).show();
     }
 
-    return showEditor(key, report, PeriodEditorPage.firstSection(report, challenges(report)), done);
+    return showEditor(report, PeriodEditorPage.firstSection(report, challenges(report)));
   }
 
   /** Sends the report for approval, after saving any section that is open in the editor. */
@@ -96,27 +100,21 @@ public class PeriodReportController extends AbstractPageController {
   @Path(REPORT)
   @Heavy
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(
-      @PathParam("register") String type, @PathParam("period") String period, FormData data) {
-    ReportKey key = new ReportKey(type, period);
-    PeriodReportView report = open(key);
+  public Response send(FormData data) {
+    PeriodReportView report = open();
     String id = data.text("section");
     if (report.section(id).isEmpty()) {
-      return sendForApproval(FormFlow.of(form -> reportPage(report, null)), key, report, data);
+      return sendForApproval(FormFlow.of(form -> reportPage(report)), report, data);
     }
     if (SectionFlow.hasAnswer(data)) {
-      return answerChallenge(key, report, id, data);
+      return answerChallenge(report, id, data);
     }
-    SectionFlow<PeriodReportView> editor = editor(key, id, null);
+    SectionFlow<PeriodReportView> editor = editor(id);
     return editor.submit(
-        report,
-        data,
-        saver(key, id),
-        (saved, form) -> sendForApproval(editor.form(saved), key, saved, form));
+        report, data, saver(id), (saved, form) -> sendForApproval(editor.form(saved), saved, form));
   }
 
-  private Response sendForApproval(
-      FormFlow flow, ReportKey key, PeriodReportView report, FormData data) {
+  private Response sendForApproval(FormFlow flow, PeriodReportView report, FormData data) {
     List<SectionEditor.Entry> outline = PeriodEditorPage.outline(report);
     return flow.refusals(
             reasons ->
@@ -128,21 +126,17 @@ public class PeriodReportController extends AbstractPageController {
             options ->
                 periodReportService.send(
                     user(),
-                    key,
+                    key(),
                     attachments,
                     CommandOptions.now().confirmingMatches(data.matchReason())),
-            url(key),
+            url(key()),
             FlashMessage.PERIOD_REPORT_SENT);
   }
 
   @GET
   @Path(REPORT + "/tables/{table}")
-  public Response sources(
-      @PathParam("register") String type,
-      @PathParam("period") String period,
-      @PathParam("table") String id) {
-    PeriodReportView report =
-        found(periodReportService.withSources(user(), new ReportKey(type, period)));
+  public Response sources(@PathParam("table") String id) {
+    PeriodReportView report = found(periodReportService.withSources(user(), key()));
     ReportTable table = found(report.table(id));
     return PageResponses.show(
         "periodreports/sources.vm",
@@ -152,49 +146,33 @@ public class PeriodReportController extends AbstractPageController {
 
   @GET
   @Path(REPORT + "/sections/{section}")
-  public Response section(
-      @PathParam("register") String type,
-      @PathParam("period") String period,
-      @PathParam("section") String id,
-      @QueryParam("done") @Nullable String done) {
-    ReportKey key = new ReportKey(type, period);
-    PeriodReportView report = open(key);
+  public Response section(@PathParam("section") String id) {
+    PeriodReportView report = open();
     require(report.section(id).isPresent());
-    return report.isBeingWritten()
-        ? showEditor(key, report, id, done)
-        : PageResponses.redirectTo(url(key));
+    return report.isBeingWritten() ? showEditor(report, id) : PageResponses.redirectTo(url(key()));
   }
 
   /** Saves a section, and then does what the button says. */
   @POST
   @Path(REPORT + "/sections/{section}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(
-      @PathParam("register") String type,
-      @PathParam("period") String period,
-      @PathParam("section") String id,
-      FormData data) {
-    ReportKey key = new ReportKey(type, period);
-    PeriodReportView report = open(key);
+  public Response write(@PathParam("section") String id, FormData data) {
+    PeriodReportView report = open();
     require(report.section(id).isPresent());
     if (SectionFlow.hasAnswer(data)) {
-      return answerChallenge(key, report, id, data);
+      return answerChallenge(report, id, data);
     }
-    SectionFlow<PeriodReportView> editor = editor(key, id, null);
+    SectionFlow<PeriodReportView> editor = editor(id);
     return data.is("do", "request")
         ? editor.submit(
-            report,
-            data,
-            saver(key, id),
-            (saved, form) -> requestSection(editor.form(saved), key, id, form))
-        : editor.submit(report, data, saver(key, id));
+            report, data, saver(id), (saved, form) -> requestSection(editor.form(saved), id, form))
+        : editor.submit(report, data, saver(id));
   }
 
-  private Response answerChallenge(
-      ReportKey key, PeriodReportView report, String id, FormData data) {
+  private Response answerChallenge(PeriodReportView report, String id, FormData data) {
     ChallengeAnswerForm answers =
         new ChallengeAnswerForm(caseService, user(), found(report.reference()));
-    return editor(key, id, null).answer(report, data, saver(key, id), answers, () -> open(key));
+    return editor(id).answer(report, data, saver(id), answers, () -> open());
   }
 
   private ChallengeList challenges(PeriodReportView report) {
@@ -205,30 +183,29 @@ public class PeriodReportController extends AbstractPageController {
         .orElse(ChallengeList.NONE);
   }
 
-  private Response requestSection(FormFlow flow, ReportKey key, String id, FormData data) {
+  private Response requestSection(FormFlow flow, String id, FormData data) {
     Supplier<PeriodReportCommand> command =
         () -> new PeriodReportCommand.RequestSection(id, AUTHOR.get(data), DUE.get(data));
     return flow.controls(AUTHOR, DUE)
         .submit(
             data,
-            options -> periodReportService.execute(user(), key, command.get(), options),
-            url(key) + Urls.of("sections", id),
+            options -> periodReportService.execute(user(), key(), command.get(), options),
+            url(key()) + Urls.of("sections", id),
             FlashMessage.REPORT_SECTION_REQUESTED);
   }
 
-  private SectionFlow.Saver<PeriodReportView> saver(ReportKey key, String id) {
+  private SectionFlow.Saver<PeriodReportView> saver(String id) {
     return (input, options) ->
         periodReportService.execute(
             user(),
-            key,
+            key(),
             new PeriodReportCommand.WriteSection(
                 id, input.text().orElse(""), input.revision(), true),
             options);
   }
 
   /** Suggests the person asked to write the section, or else its usual author. */
-  private Response showEditor(
-      ReportKey key, PeriodReportView report, String id, @Nullable String done) {
+  private Response showEditor(PeriodReportView report, String id) {
     Optional<PersonId> author =
         report
             .section(id)
@@ -236,36 +213,33 @@ public class PeriodReportController extends AbstractPageController {
             .map(PeriodReportView.Request::author)
             .or(
                 () ->
-                    periodReportService.authors(user(), key, id).stream()
+                    periodReportService.authors(user(), key(), id).stream()
                         .filter(PeriodReportService.Author::suggested)
                         .map(PeriodReportService.Author::person)
                         .findFirst());
-    return editor(key, id, done)
+    return editor(id)
         .show(report, FormData.empty().with(AUTHOR.name(), author.map(PersonId::value).orElse("")));
   }
 
-  private SectionFlow<PeriodReportView> editor(ReportKey key, String id, @Nullable String done) {
+  private SectionFlow<PeriodReportView> editor(String id) {
     return new SectionFlow<>(
         report -> PeriodEditorPage.editor(report, id).with(challenges(report)),
         report ->
             new FormPage(
                 "periodreports/editor.vm",
-                layout(report, done),
-                PeriodEditorPage.of(report, id, periodReportService.authors(user(), key, id))
+                layout(report),
+                PeriodEditorPage.of(report, id, periodReportService.authors(user(), key(), id))
                     .with(challenges(report))));
   }
 
-  private FormPage reportPage(PeriodReportView report, @Nullable String done) {
+  private FormPage reportPage(PeriodReportView report) {
     return new FormPage(
-        "periodreports/report.vm",
-        layout(report, done),
-        PeriodReportPage.of(report, challenges(report)));
+        "periodreports/report.vm", layout(report), PeriodReportPage.of(report, challenges(report)));
   }
 
-  private Page layout(PeriodReportView report, @Nullable String done) {
+  private Page layout(PeriodReportView report) {
     return Page.of(report.caller(), MenuSection.BUSINESS, report.title())
-        .withBreadcrumbs(reports())
-        .withBanner(FlashMessage.textFor(done));
+        .withBreadcrumbs(reports());
   }
 
   private Page subpage(PeriodReportView report, String title) {
@@ -277,11 +251,15 @@ public class PeriodReportController extends AbstractPageController {
     return Link.to("Reports", Urls.of("p", partnership, "reports"));
   }
 
-  private String url(ReportKey key) {
-    return Urls.of("p", partnership, "reports", key.type(), key.period());
+  private ReportKey key() {
+    return new ReportKey(type, period);
   }
 
-  private PeriodReportView open(ReportKey key) {
-    return found(periodReportService.view(user(), key));
+  private String url(ReportKey report) {
+    return Urls.of("p", partnership, "reports", report.type(), report.period());
+  }
+
+  private PeriodReportView open() {
+    return found(periodReportService.view(user(), key()));
   }
 }

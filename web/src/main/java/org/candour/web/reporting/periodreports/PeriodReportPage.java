@@ -71,7 +71,7 @@ public record PeriodReportPage(
   }
 
   public static PeriodReportPage of(PeriodReportView report, ChallengeList challenges) {
-    String base = Urls.of("p", report.caller().user().partnership().value());
+    String base = Urls.inPartnership(report.caller());
     boolean started = report.reference().isPresent();
     return new PeriodReportPage(
         report.title(),
@@ -162,12 +162,7 @@ public record PeriodReportPage(
   }
 
   static String url(PeriodReportView report) {
-    return Urls.of(
-        "p",
-        report.caller().user().partnership().value(),
-        "reports",
-        report.type().id(),
-        report.period().id());
+    return Urls.inPartnership(report.caller(), "reports", report.type().id(), report.period().id());
   }
 
   static String colour(PeriodReportView.State state) {

@@ -21,13 +21,7 @@ public record ReportListPage(List<Kind> kinds) {
   public static ReportListPage of(Caller caller, List<PeriodReportService.Summary> reports) {
     Map<String, Kind> kinds = new LinkedHashMap<>();
     for (PeriodReportService.Summary report : reports) {
-      String href =
-          Urls.of(
-              "p",
-              caller.user().partnership().value(),
-              "reports",
-              report.type().id(),
-              report.period().id());
+      String href = Urls.inPartnership(caller, "reports", report.type().id(), report.period().id());
       kinds
           .computeIfAbsent(
               report.type().id(), id -> new Kind(report.type().name(), new ArrayList<>()))

@@ -22,7 +22,7 @@ public record TableSourcesPage(
   public record Source(Link link, String detail) {}
 
   public static TableSourcesPage of(PeriodReportView report, ReportTable table) {
-    String base = Urls.of("p", report.caller().user().partnership().value());
+    String base = Urls.inPartnership(report.caller());
     return new TableSourcesPage(
         report.title(),
         table.title(),

@@ -25,8 +25,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.http.MaxBodySize;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -40,7 +39,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The page of one action, where its owner reports progress and the business unit manages it. */
 @Path("p/{partnership}/cases/{reference}/actions/{number: \\d{1,9}}")
-public class ActionController extends AbstractPageController {
+public class ActionController extends AbstractTaskController {
   private static final Control<Progress> PROGRESS =
       Control.choice(
           "progress", List.of(Progress.values()), ActionPage::code, "Select the progress made");
@@ -50,7 +49,6 @@ public class ActionController extends AbstractPageController {
       Control.date("by", "The due date").required("Enter the due date");
   private static final Control<String> REASON = Control.narrative("reason", "The reason");
 
-  @Inject NextTask nextTask;
   @Inject ActionService actionService;
   @Inject AccessService accessService;
 
@@ -67,7 +65,7 @@ public class ActionController extends AbstractPageController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData sent) {
-    return nextTask.after(user(), reference, () -> handle(sent));
+    return thenNextTask(() -> handle(sent));
   }
 
   private Response handle(FormData sent) {
@@ -106,7 +104,7 @@ public class ActionController extends AbstractPageController {
   @Path("{form: measure|book|check}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response impact(@PathParam("form") String form, FormData data) {
-    return nextTask.after(user(), reference, () -> recordImpact(form, data));
+    return thenNextTask(() -> recordImpact(form, data));
   }
 
   private Response recordImpact(String form, FormData data) {

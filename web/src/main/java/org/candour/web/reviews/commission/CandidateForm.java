@@ -82,7 +82,6 @@ record CandidateForm(ReviewerSelection selection) {
 
   private static Question categoryQuestion(Field field, FormView form) {
     String name = FormAnswers.ANSWER + field.id();
-    return Question.of(name, field, Optional.empty(), false, form.data(), form.errors())
-        .asRequired();
+    return Question.of(name, field, form).asRequired();
   }
 }

@@ -16,9 +16,8 @@ import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -31,8 +30,7 @@ import org.candour.web.people.InvitationLinkPage;
  * the reviewer, the Overview.
  */
 @Path("p/{partnership}/cases/{reference}/reviewer")
-public class ReviewerController extends AbstractPageController {
-  @Inject NextTask nextTask;
+public class ReviewerController extends AbstractTaskController {
   @Inject CommissionService commissionService;
   @Inject EmailAvailability email;
 
@@ -74,9 +72,7 @@ public class ReviewerController extends AbstractPageController {
           PageResponses.redirectTo(ReviewerPanel.url(view), FlashMessage.FORM_UNAVAILABLE));
     }
     ReviewerSelection selection = found.get();
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow(selection, data)
                 .submit(

@@ -22,9 +22,8 @@ import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Promise;
 import org.candour.engine.family.FamilyMember;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -33,8 +32,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Shows and records contact with the family and practitioners. It is not found for other users. */
 @Path("p/{partnership}/cases/{reference}/contacts")
-public class ContactsController extends AbstractPageController {
-  @Inject NextTask nextTask;
+public class ContactsController extends AbstractTaskController {
   @Inject ListService listService;
   @Inject ContactService contactService;
 
@@ -174,9 +172,7 @@ public class ContactsController extends AbstractPageController {
 
   private Response submit(
       FormFlow flow, FormData data, Supplier<CaseCommand> command, String nextUrl) {
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow.submit(
                 data,

@@ -22,10 +22,9 @@ import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
@@ -37,7 +36,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The page of one document, on which a draft is circulated, commented on and answered. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/documents/{document}")
-public class DocumentController extends AbstractPageController {
+public class DocumentController extends AbstractTaskController {
   private static final Control<List<String>> BODIES =
       Control.checkboxes("bodies").required("Select who should comment");
   private static final Control<LocalDate> CLOSES =
@@ -49,7 +48,6 @@ public class DocumentController extends AbstractPageController {
   private static final Control<String> WHERE = Control.text("where");
   private static final Control<String> TEXT = Control.text("text");
 
-  @Inject NextTask nextTask;
   @Inject DocumentService documentService;
 
   @PathParam("document")
@@ -82,9 +80,7 @@ public class DocumentController extends AbstractPageController {
                 BODIES.get(data),
                 CLOSES.get(data),
                 MESSAGE.find(data).orElse(""));
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow.controls(BODIES, CLOSES)
                 .refusalAt(CommentEvent.DraftCirculated.MESSAGE, MESSAGE.name())
@@ -105,9 +101,7 @@ public class DocumentController extends AbstractPageController {
         () ->
             new CommentCommand.AnswerComment(
                 review, document, comment, accepted.get(data), reply.find(data).orElse(""));
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow.controls(accepted)
                 .refusalAt(CommentEvent.CommentAnswered.REPLY, reply.name())
@@ -137,7 +131,7 @@ public class DocumentController extends AbstractPageController {
                 .submit(
                     data, options -> execute(command, options), after -> redirect(after, message));
     // Someone who has made one comment may have more.
-    return noComments ? nextTask.after(user(), reference, send) : send.get();
+    return noComments ? thenNextTask(send) : send.get();
   }
 
   private Outcome<DocumentsView> execute(CommentCommand command, CommandOptions options) {

@@ -18,9 +18,8 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
@@ -33,7 +32,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Handles preparing, confirming, publishing and withdrawing what one step publishes. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/publication/{step}")
-public class ReleaseController extends AbstractPageController {
+public class ReleaseController extends AbstractTaskController {
   private static final Control<String> REASON = Control.text("reason");
   private static final Control<String> CHECKER = Control.text("checker");
   private static final Control<Boolean> LOOKED = Control.checkbox("looked");
@@ -42,7 +41,6 @@ public class ReleaseController extends AbstractPageController {
   private static final Control<Boolean> URGENT =
       Control.text("urgent").required("Select whether it is urgent").map("yes"::equals);
 
-  @Inject NextTask nextTask;
   @Inject PublicationService publications;
   @Inject EmailAvailability email;
 
@@ -203,9 +201,7 @@ public class ReleaseController extends AbstractPageController {
 
   private Response submit(
       FormFlow flow, FormData data, PublicationCommand command, FlashMessage message) {
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow.submit(
                 data,

@@ -22,7 +22,6 @@ import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /** Lets the business unit set the contact details and logo on letters and reports. */
 @Path("p/{partnership}/letterhead")
@@ -47,7 +46,11 @@ public class LetterheadController extends AbstractPageController {
             .with(ADDRESS.name(), saved.address())
             .with(TELEPHONE.name(), saved.telephone())
             .with(EMAIL.name(), saved.email());
-    return FormFlow.of(form -> page(caller, saved)).editing(initial);
+    return FormFlow.of(
+            "reports/letterhead.vm",
+            Page.of(caller, MenuSection.POLICY, "Letterhead"),
+            form -> LetterheadPage.of(caller, saved))
+        .editing(initial);
   }
 
   @POST
@@ -89,12 +92,5 @@ public class LetterheadController extends AbstractPageController {
 
   private LetterheadRow saved() {
     return found(letterheadService.find(user()));
-  }
-
-  private static FormPage page(Caller caller, LetterheadRow saved) {
-    return new FormPage(
-        "reports/letterhead.vm",
-        Page.of(caller, MenuSection.POLICY, "Letterhead"),
-        LetterheadPage.of(caller, saved));
   }
 }

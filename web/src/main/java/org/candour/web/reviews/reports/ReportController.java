@@ -25,10 +25,9 @@ import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -46,12 +45,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows a review's report, and handles editing it and signing it off. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/report")
-public class ReportController extends AbstractPageController {
+public class ReportController extends AbstractTaskController {
 
   private static final String REASON = "reason";
   private static final String CHAIR = "chair";
 
-  @Inject NextTask nextTask;
   @Inject ReportService reportService;
 
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
@@ -95,7 +93,7 @@ public class ReportController extends AbstractPageController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
-    return nextTask.after(user(), reference, () -> handle(data));
+    return thenNextTask(() -> handle(data));
   }
 
   private Response handle(FormData data) {
@@ -241,9 +239,7 @@ public class ReportController extends AbstractPageController {
           (saved, form) -> editor.form(saved).show(form.with(SectionInput.TEXT, recorded)));
     }
     if (data.is("do", "submit")) {
-      return nextTask.after(
-          user(),
-          reference,
+      return thenNextTask(
           () ->
               editor.submit(
                   report, data, saver, (saved, form) -> submit(editor.form(saved), saved, form)));
