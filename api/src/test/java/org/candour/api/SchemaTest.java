@@ -66,60 +66,24 @@ class SchemaTest {
   }
 
   @Test
-  void describes_every_entry_of_ordinary_business_and_no_other() {
+  void describes_every_command_and_no_other() {
     assertEquals(BusinessCommandParser.names(), commands("BusinessEntry"));
-  }
-
-  @Test
-  void describes_every_entry_that_a_case_takes_and_no_other() {
     assertEquals(CaseCommandParser.names(), commands("CaseEntry"));
-  }
-
-  @Test
-  void describes_every_entry_about_people_and_no_other() {
     assertEquals(PeopleCommandParser.names(), commands("PeopleEntry"));
-  }
-
-  @Test
-  void describes_every_case_access_command_and_no_other() {
     assertEquals(AccessCommandParser.names(), commands("AccessEntry"));
-  }
-
-  @Test
-  void describes_all_that_an_agency_does_with_its_return_and_no_more() {
     assertEquals(ReturnCommandParser.names(), commands("ReturnEntry"));
-  }
-
-  @Test
-  void describes_all_that_is_done_with_minutes_and_no_more() {
     assertEquals(MinutesCommandParser.names(), commands("MinutesEntry"));
-  }
-
-  @Test
-  void describes_every_learning_command_and_no_other() {
     assertEquals(LearningCommandParser.names(), commands("LearningEntry"));
     assertEquals(SharingCommandParser.names(), commands("SharingEntry"));
+    assertEquals(PublicationCommandParser.names(), commands("PublicationEntry"));
+    assertEquals(ReportCommandParser.names(), commands("ReviewReportEntry"));
+    assertEquals(ScrutinyAuditCommandParser.names(), commands("ScrutinyAuditEntry"));
   }
 
   private static Set<String> commands(String schema) {
     Set<String> described = new TreeSet<>();
     SCHEMAS.path(schema).at("/discriminator/mapping").fieldNames().forEachRemaining(described::add);
     return described;
-  }
-
-  @Test
-  void describes_every_publication_command_and_no_other() {
-    assertEquals(PublicationCommandParser.names(), commands("PublicationEntry"));
-  }
-
-  @Test
-  void describes_every_report_command_and_no_other() {
-    assertEquals(ReportCommandParser.names(), commands("ReviewReportEntry"));
-  }
-
-  @Test
-  void describes_every_command_on_a_scrutiny_audit_and_no_other() {
-    assertEquals(ScrutinyAuditCommandParser.names(), commands("ScrutinyAuditEntry"));
   }
 
   private static void assertCodes(String at, Set<String> codes) {

@@ -1,5 +1,8 @@
 package org.candour.web;
 
+import static org.candour.web.PageEvents.stepDone;
+
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -12,16 +15,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.config.BundledFrameworks;
+import org.candour.config.FrameworkReader;
+import org.candour.config.TemplateCatalogue;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.AttendanceClass;
@@ -33,6 +40,7 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
@@ -43,6 +51,7 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.BusinessEvent.ItemRaised;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
@@ -51,6 +60,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.Sitting;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
@@ -354,8 +364,7 @@ public final class CasePageFixture {
             caseFile().subject(),
             journal.size() + 1L,
             journal.get(0).metadata(),
-            new ProgressEvent.StepDone(
-                "review-1", step, Optional.empty(), Optional.empty(), Map.of()),
+            stepDone("review-1", step),
             new Verdict(true, flags, Map.of())));
     return this;
   }
@@ -524,28 +533,16 @@ public final class CasePageFixture {
   }
 
   private CaseView withTasksOf(PersonId person, List<AssignedTask> theirs, CaseView all) {
-    return new CaseView(
-        all.caller(),
-        all.id(),
-        all.reference(),
-        all.title(),
-        all.framework(),
-        all.frameworks(),
-        all.assessment(),
-        all.history(),
-        all.meetings(),
-        all.names(),
-        all.papers(),
-        all.family(),
-        all.restrictions(),
+    return RecordCopy.with(
+        all,
+        "permissions",
         new CaseView.Permissions(
             theirs,
             List.copyOf(Engine.reportOnlyTasks(caseFile(), all.assessment(), person)),
             all.permissions().authorOnly(),
             all.accessManagement(),
             tasksOf(person),
-            all.challenges()),
-        all.tag());
+            all.challenges()));
   }
 
   /** Returns the whole case with another assessment. */
@@ -779,5 +776,53 @@ public final class CasePageFixture {
         Map.of(),
         NOW,
         "tag");
+  }
+
+  /** Returns a referred case, for a test to which any will do. */
+  public static CasePageFixture any() {
+    return Referred.ALL.get(0).copy();
+  }
+
+  /** Returns the first referred case that has what a test needs. */
+  public static CasePageFixture first(Predicate<CasePageFixture> suitable) {
+    return all().filter(suitable).findFirst().orElseThrow();
+  }
+
+  /** Returns the first view of an advanced case that has what a test needs. */
+  public static CaseView advancedView(Predicate<CaseView> suitable) {
+    return allAdvanced().map(CasePageFixture::view).filter(suitable).findFirst().orElseThrow();
+  }
+
+  /** Returns the text of a new partnership's first policy. */
+  public static String templateText(String template) {
+    TemplateParameters north =
+        new TemplateParameters(
+            new PartnershipId("north"), "North", "england-and-wales", LocalDate.of(2026, 1, 1));
+    return TemplateCatalogue.firstVersionText(template, north);
+  }
+
+  public static Framework policy(String text) {
+    return new FrameworkReader()
+        .read(text.getBytes(StandardCharsets.UTF_8))
+        .framework()
+        .orElseThrow();
+  }
+
+  /** Reports a decision with every answer that it needs. A body takes it at a chaired meeting. */
+  public void decide(String id, String option) {
+    Step.Decision step = (Step.Decision) type.step(id).orElseThrow();
+    Facts facts = view().assessment().facts();
+    List<PathwayQuestion> questions =
+        step.questions().stream().filter(question -> question.applies(option, facts)).toList();
+    Optional<Sitting> sitting =
+        Optional.of(step).filter(decidedByBodies()::contains).map(this::chairedSitting);
+    reported(
+        new DecisionEvent.DecisionMade(
+            "review-1", id, option, answers(questions, 0, true), sitting, Optional.empty()));
+  }
+
+  private Sitting chairedSitting(Step.Decision step) {
+    Sitting met = meeting(step).status().items().get(0).sitting();
+    return RecordCopy.with(met, "chair", Optional.of(met.present().get(0).person()));
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.web;
 
-import java.nio.charset.StandardCharsets;
+import static org.candour.web.CasePageFixture.policy;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
-import org.candour.config.FrameworkReader;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.appointment.Appointment;
@@ -82,8 +82,7 @@ public final class PathwayCaseFixture {
 
   private static final Instant NOW = Instant.parse("2026-03-02T10:00:00Z");
 
-  private final Framework framework =
-      new FrameworkReader().read(TEXT.getBytes(StandardCharsets.UTF_8)).framework().orElseThrow();
+  private final Framework framework = policy(TEXT);
   private final List<JournalEntry> journal = new ArrayList<>();
 
   /** Creates a newly referred case. */

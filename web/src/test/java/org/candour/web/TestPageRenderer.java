@@ -13,6 +13,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.domain.rule.Reason;
 import org.candour.web.common.CsrfField;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageModel;
 import org.candour.web.common.form.FormData;
@@ -73,5 +74,16 @@ public final class TestPageRenderer {
       fields.add(pairs[i], pairs[i + 1]);
     }
     return new FormData(fields);
+  }
+
+  /** Renders a page as the business unit sees it, for a test that is not about its layout. */
+  public static String rendered(String template, Object view) {
+    return html(flowOf(template, view).show());
+  }
+
+  /** Starts the flow of a form on such a page. */
+  public static FormFlow flowOf(String template, Object view) {
+    Page layout = Page.of(CasePageFixture.any().caller(), MenuSection.CASES, "Title");
+    return FormFlow.of(template, layout, form -> view);
   }
 }

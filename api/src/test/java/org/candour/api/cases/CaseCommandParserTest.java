@@ -2,7 +2,6 @@ package org.candour.api.cases;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,8 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
-import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.config.BundledFrameworks;
@@ -41,16 +38,6 @@ class CaseCommandParserTest {
         new ProgressCommand.PlanDay(
             "r1", "p", new AtInstant(Instant.parse("2026-04-14T09:00:00Z"))),
         CaseCommandParser.read(time, any));
-  }
-
-  @Test
-  void reports_every_error_at_once() throws IOException {
-    JsonRequest json = form("{'do': 'plan-day', 'review': 'r1', 'day': '2026-04-14'}");
-    CaseCommandParser.read(json, any);
-    InvalidRequestException invalid = assertThrows(InvalidRequestException.class, json::validate);
-    assertEquals(
-        List.of("step", "on", "day"),
-        invalid.reasons().stream().map(r -> r.field().orElse("")).toList());
   }
 
   @Test

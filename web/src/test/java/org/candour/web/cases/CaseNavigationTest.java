@@ -14,10 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The tabs of a case")
 class CaseNavigationTest {
   private static final CasePageFixture RAPID_REVIEW =
-      CasePageFixture.all()
-          .filter(scene -> scene.type.report().isPresent())
-          .findFirst()
-          .orElseThrow();
+      CasePageFixture.first(scene -> scene.type.report().isPresent());
 
   private static CaseNavigation of(PrimaryRole role, String page) {
     return CaseNavigation.of(RAPID_REVIEW.view(RAPID_REVIEW.caller(role)), page);

@@ -6,13 +6,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.links.LinkedCase;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.returns.Respondents;
-import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.people.organisations.OrganisationContact;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.application.work.home.ListedTask;
@@ -30,6 +29,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.StepStatusFixtures;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.overview.CaseOverviewBuilder;
@@ -102,8 +102,7 @@ class CaseOverviewTest {
 
   @Test
   void returns_that_were_collected_outside_are_said_to_be() {
-    CaseView view =
-        CasePageFixture.withStep("kent", "agency-summaries").doneOutside("agency-summaries").view();
+    CaseView view = CasePageFixture.rapidReview().doneOutside("agency-summaries").view();
     assertThat(html(view, page(view, null)))
         .contains("These returns were collected outside Candour")
         .doesNotContain("Ask another agency");
@@ -126,7 +125,7 @@ class CaseOverviewTest {
 
   @Test
   void a_linked_case_is_listed_with_its_reason() {
-    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    CaseView view = CasePageFixture.any().view();
     LinkedCase linked = new LinkedCase("T-2", "Ida <b>", CaseLinkEvent.Relation.SAME_FAMILY, false);
     CasePage page =
         new CaseOverviewBuilder(
@@ -164,10 +163,8 @@ class CaseOverviewTest {
   @Test
   void only_the_business_unit_is_offered_chasing() {
     CasePageFixture fixture = withOverdueReturns().get(0);
-    Caller unit = fixture.caller();
-    CaseView view =
-        fixture.view(
-            new Caller(unit.user(), "Member", List.of(), Set.of(), false, false, unit.framework()));
+
+    CaseView view = fixture.view(fixture.caller(PrimaryRole.MEMBER));
 
     assertThat(page(view, null).returns().get(0).rows())
         .isNotEmpty()
@@ -199,25 +196,7 @@ class CaseOverviewTest {
     ReviewStatus r = assessment.reviews().get(0);
     List<ReviewStatus> reviews =
         Stream.of("review-1", "review-2", "review-3")
-            .map(
-                id ->
-                    new ReviewStatus(
-                        id,
-                        r.type(),
-                        r.version(),
-                        r.opened(),
-                        r.agency(),
-                        r.tests(),
-                        r.steps(),
-                        r.offers(),
-                        r.closed(),
-                        r.ended(),
-                        r.prohibited(),
-                        r.namedOn(),
-                        Set.of(),
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty()))
+            .map(id -> RecordCopy.with(r, "review", id))
             .toList();
     return new Assessment(
         assessment.times(),
@@ -229,7 +208,7 @@ class CaseOverviewTest {
 
   @Test
   void a_broken_hash_chain_is_reported() {
-    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    CaseView view = CasePageFixture.any().view();
 
     assertThat(
             html(

@@ -1,10 +1,12 @@
 package org.candour.web.cases;
 
+import static org.candour.web.CasePageFixture.policy;
+import static org.candour.web.CasePageFixture.templateText;
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -13,15 +15,11 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.PaperView;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.store.ReadKind;
-import org.candour.config.FrameworkReader;
-import org.candour.config.TemplateCatalogue;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.access.LineFixture;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperCompiler;
 import org.candour.engine.access.PaperSource;
@@ -32,7 +30,7 @@ import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
+import org.candour.web.RecordCopy;
 import org.candour.web.cases.history.HistoryPageFixture;
 import org.candour.web.common.Link;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +63,7 @@ class CasePageFactoryTest {
   void keep_the_anchors_that_links_point_to() {
     CasePageFixture scenes = CasePageFixture.rapidReview();
     CaseView view = scenes.advance().view();
-    String page = casePage(scenes, view);
+    String page = casePage(scenes);
     assertTrue(page.contains("id=\"review-review-1\""), page);
     assertTrue(page.contains("/steps\""), page);
     assertTrue(page.contains("id=\"deadlines-review-1\""), page);
@@ -78,7 +76,7 @@ class CasePageFactoryTest {
   void show_the_known_facts_and_test_results(CasePageFixture scenes) {
     CaseView view = scenes.view();
     KnownFactsPage known = KnownFactsPage.of(view);
-    String page = TestPageRenderer.page("cases/known.vm", CaseHeader.subpage(view, "Known"), known);
+    String page = rendered("cases/known.vm", known);
     assertTrue(known.facts().size() > 3, page);
     assertEquals(!known.reviews().isEmpty(), page.contains("Review criteria"), page);
   }
@@ -102,16 +100,7 @@ class CasePageFactoryTest {
 
   @Test
   void escape_the_name_of_a_review_once() {
-    String text =
-        TemplateCatalogue.firstVersionText(
-            "children",
-            new TemplateParameters(
-                new PartnershipId("north"),
-                "North",
-                "england-and-wales",
-                LocalDate.of(2026, 1, 1)));
-    Framework policy =
-        new FrameworkReader().read(text.getBytes(StandardCharsets.UTF_8)).framework().orElseThrow();
+    Framework policy = policy(templateText("children"));
 
     String html = stepsPage(CasePageFixture.of(policy, policy.caseTypes().get(0)).orElseThrow());
 
@@ -160,9 +149,8 @@ class CasePageFactoryTest {
     CaseView view = scenes.view();
     Instant at = Instant.parse("2026-01-14T09:15:00Z");
     String html =
-        TestPageRenderer.page(
+        rendered(
             "cases/readings.vm",
-            CaseHeader.subpage(view, "Readings"),
             CaseAccessLogPage.of(
                 view,
                 new ListRows.Page<>(
@@ -185,10 +173,8 @@ class CasePageFactoryTest {
     PaperStatus paperStatus = view.papers().get(0);
     PaperView paper =
         new PaperView(view, Optional.of(paperStatus), drawn, false, Optional.ofNullable(merged));
-    return TestPageRenderer.page(
-        "cases/paper.vm",
-        CaseHeader.subpage(view, paperStatus.paper().name()),
-        PaperPage.of(paper, paperStatus, CaseHeader.of(view, "/documents")));
+    return rendered(
+        "cases/paper.vm", PaperPage.of(paper, paperStatus, CaseHeader.of(view, "/documents")));
   }
 
   private static CasePageFixture withPapers() {
@@ -225,7 +211,7 @@ class CasePageFactoryTest {
             new OnDate(LocalDate.of(2026, 1, 14)),
             false,
             Optional.of("Nothing <held>"),
-            List.of(LineFixture.of("What is held?", "Two <notes>.")),
+            List.of(new PaperSource.Line("What is held?", "Two <notes>.", Optional.empty())),
             Optional.empty());
     String page = paper(scenes.view(), List.of(given), null);
     assertTrue(page.contains("Information &lt;returned&gt;</h2>"), page);
@@ -239,8 +225,7 @@ class CasePageFactoryTest {
 
   @Test
   void show_no_day_for_a_step_that_was_ticked_off_without_one() {
-    CaseView view =
-        CasePageFixture.withStep("kent", "agency-summaries").doneOutside("agency-summaries").view();
+    CaseView view = CasePageFixture.rapidReview().doneOutside("agency-summaries").view();
     ReviewStatus review = view.assessment().reviews().get(0);
     List<PaperSource> ticked =
         view.framework().papers().values().stream()
@@ -308,36 +293,12 @@ class CasePageFactoryTest {
 
   @Test
   void mark_a_paper_that_is_a_draft_and_say_until_when() {
-    CasePageFixture scenes =
-        CasePageFixture.all().filter(s -> !s.view().papers().isEmpty()).findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.first(s -> !s.view().papers().isEmpty());
     CaseView view = scenes.view();
     assertFalse(paper(view, List.of(), null).contains("<strong>Draft</strong>"));
     PaperStatus paperStatus = view.papers().get(0);
-    PaperStatus draft =
-        new PaperStatus(
-            paperStatus.review(),
-            paperStatus.paper(),
-            paperStatus.drawnFrom(),
-            paperStatus.seenBy(),
-            Optional.of("“Sign-off”"),
-            paperStatus.against());
-    CaseView drafted =
-        new CaseView(
-            view.caller(),
-            view.id(),
-            view.reference(),
-            view.title(),
-            view.framework(),
-            view.frameworks(),
-            view.assessment(),
-            view.history(),
-            view.meetings(),
-            view.names(),
-            List.of(draft),
-            view.family(),
-            view.restrictions(),
-            view.permissions(),
-            view.tag());
+    PaperStatus draft = RecordCopy.with(paperStatus, "draftUntil", Optional.of("“Sign-off”"));
+    CaseView drafted = RecordCopy.with(view, "papers", List.of(draft));
     String page = paper(drafted, List.of(), null);
     assertTrue(page.contains("<strong>Draft</strong> until “Sign-off” is done."), page);
   }
@@ -347,8 +308,8 @@ class CasePageFactoryTest {
     CasePageFixture scenes = CasePageFixture.rapidReview();
     Caller unit = scenes.caller();
     assertTrue(tabs(scenes, unit).contains("Access log"));
-    assertTrue(tabs(scenes, caller(unit, true)).contains("Access log"));
-    assertFalse(tabs(scenes, caller(unit, false)).contains("Access log"));
+    assertTrue(tabs(scenes, scenes.caller(PrimaryRole.SCRUTINEER)).contains("Access log"));
+    assertFalse(tabs(scenes, scenes.caller(PrimaryRole.MEMBER)).contains("Access log"));
   }
 
   @Test
@@ -368,31 +329,13 @@ class CasePageFactoryTest {
     return HistoryPage.of(scenes.view(caller)).sections().stream().map(Link::text).toList();
   }
 
-  private static Caller caller(Caller like, boolean oversees) {
-    return new Caller(
-        like.user(),
-        like.name(),
-        like.capacities(),
-        like.agencies(),
-        false,
-        oversees,
-        like.framework());
-  }
-
   private static String casePage(CasePageFixture scenes) {
-    return casePage(scenes, scenes.view());
-  }
-
-  private static String casePage(CasePageFixture scenes, CaseView view) {
-    return TestPageRenderer.page(
-        "cases/case.vm",
-        CaseHeader.page(scenes.caller(), view.title()),
-        CaseOverviewTest.page(view, null));
+    CaseView view = scenes.view();
+    return rendered("cases/case.vm", CaseOverviewTest.page(view, null));
   }
 
   private static String stepsPage(CasePageFixture scenes) {
     CaseView view = scenes.view();
-    return TestPageRenderer.page(
-        "cases/steps.vm", CaseHeader.subpage(view, "Steps"), new CasePageFactory(view).steps());
+    return rendered("cases/steps.vm", new CasePageFactory(view).steps());
   }
 }

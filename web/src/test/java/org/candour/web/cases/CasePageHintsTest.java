@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import static org.candour.web.PageEvents.stepDone;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,8 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
@@ -38,11 +37,6 @@ class CasePageHintsTest {
 
   private String history(String post) {
     return HistoryPageFixture.html(paths.view(post));
-  }
-
-  private static JournalEvent done(String step) {
-    return new ProgressEvent.StepDone(
-        "review-1", step, Optional.empty(), Optional.empty(), Map.of());
   }
 
   @Test
@@ -78,7 +72,7 @@ class CasePageHintsTest {
 
   @Test
   void that_something_is_left_out_and_leaves_it_out() {
-    paths.does("chief", done("other"));
+    paths.does("chief", stepDone("review-1", "other"));
 
     assertTrue(page("director").contains("What you cannot see yet"));
     assertTrue(overview("director").contains("Some information is hidden from you"));
@@ -86,11 +80,6 @@ class CasePageHintsTest {
     assertTrue(history("director").contains("What you cannot see yet"));
     assertFalse(history("director").contains(">Entry 3<"));
     assertTrue(history("chief").contains(">Entry 3<"));
-  }
-
-  private static JournalEvent notified() {
-    return new ProgressEvent.StepDone(
-        ReviewType.OF_CASE, "told", Optional.empty(), Optional.empty(), Map.of());
   }
 
   @Test
@@ -115,7 +104,7 @@ class CasePageHintsTest {
 
   @Test
   void that_what_the_case_itself_owed_was_done() {
-    paths.does("manager", notified());
+    paths.does("manager", stepDone(ReviewType.OF_CASE, "told"));
 
     assertFalse(page("manager").contains("/duties/told/do\""));
     assertTrue(page("manager").contains("app-finished__name\">Family told of the case"));
@@ -124,7 +113,9 @@ class CasePageHintsTest {
 
   @Test
   void nothing_about_hidden_steps_once_both_have_decided() {
-    paths.does("chief", done("other")).does("director", done("one"));
+    paths
+        .does("chief", stepDone("review-1", "other"))
+        .does("director", stepDone("review-1", "one"));
 
     assertFalse(page("director").contains("What you cannot see yet"));
     assertTrue(history("director").contains(">Entry 3<"));

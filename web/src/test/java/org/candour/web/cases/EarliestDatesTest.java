@@ -1,18 +1,17 @@
 package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.CasePageFixture.policy;
+import static org.candour.web.CasePageFixture.templateText;
 
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.config.BundledFrameworks;
-import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
@@ -35,15 +34,12 @@ class EarliestDatesTest {
   private static final boolean WHOLE = Boolean.getBoolean("candour.test.whole");
 
   static Stream<Named<Framework>> policies() {
-    YamlPolicyTexts texts = new YamlPolicyTexts();
-    TemplateParameters north =
-        new TemplateParameters(
-            new PartnershipId("north"), "North", "england-and-wales", LocalDate.of(2026, 1, 1));
+
     Stream<Framework> all =
         WHOLE
             ? Stream.concat(
                 BundledFrameworks.partnerships().stream().flatMap(EarliestDatesTest::versions),
-                Stream.of(texts.framework(texts.begun("children-and-adults", north))))
+                Stream.of(policy(templateText("children-and-adults"))))
             : Stream.of(BundledFrameworks.framework(new PartnershipId("dudley")));
     return all.map(policy -> Named.of(policy.name() + " " + policy.version(), policy));
   }

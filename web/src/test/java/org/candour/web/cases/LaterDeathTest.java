@@ -1,22 +1,20 @@
 package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.CasePageFixture.policy;
+import static org.candour.web.CasePageFixture.templateText;
+import static org.candour.web.PageEvents.day;
+import static org.candour.web.PageEvents.stepDone;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.policytext.TemplateParameters;
-import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepPrerequisites;
@@ -48,7 +46,7 @@ class LaterDeathTest {
     }
 
     JournalEvent given() {
-      return new ProgressEvent.StepDone(review, step, Optional.empty(), Optional.empty(), Map.of());
+      return stepDone(review, step);
     }
 
     StepStatus in(CasePageFixture aCase) {
@@ -82,7 +80,7 @@ class LaterDeathTest {
   }
 
   private static CasePageFixture notified(Notice notice, Value died) {
-    Value aware = new Value.Moment(new OnDate(LocalDate.of(2026, 2, 12)));
+    Value aware = day("2026-02-12");
     CasePageFixture aCase =
         CasePageFixture.all()
             .filter(fixture -> fixture.framework.partnership().value().equals(notice.partnership))
@@ -100,14 +98,8 @@ class LaterDeathTest {
 
   @Test
   void is_notified_under_a_template_whose_notice_has_no_condition() {
-    YamlPolicyTexts texts = new YamlPolicyTexts();
-    TemplateParameters north =
-        new TemplateParameters(
-            new PartnershipId("north"), "North", "england-and-wales", LocalDate.of(2026, 1, 1));
-    Framework policy = texts.framework(texts.begun("children", north));
-    JournalEvent given =
-        new ProgressEvent.StepDone(
-            "review-1", "panel-notified", Optional.empty(), Optional.empty(), Map.of());
+    Framework policy = policy(templateText("children"));
+    JournalEvent given = stepDone("review-1", "panel-notified");
     CasePageFixture aCase =
         CasePageFixture.of(policy, policy.reviews().get("rapid-review"))
             .orElseThrow()

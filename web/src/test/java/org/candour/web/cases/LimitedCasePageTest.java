@@ -1,6 +1,7 @@
 package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.relativeAdded;
 import static org.candour.web.TestPageRenderer.inOrder;
 
 import java.time.LocalDate;
@@ -9,15 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnViewFixture;
 import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
-import org.candour.domain.journal.FamilyEvent;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.Sample;
@@ -39,20 +37,7 @@ class LimitedCasePageTest {
           "Grace <Field>", "business manager", Optional.of("01632 960 118 ext. 4"));
 
   static Optional<ReturnView> request(CaseView view, String agency) {
-    return view.assessment().reviews().get(0).steps().stream()
-        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
-        .findFirst()
-        .map(
-            step ->
-                ReturnViewFixture.of(
-                    view,
-                    new ReturnLocator(view.reference(), "review-1", step.step().id(), agency),
-                    "The " + agency,
-                    step,
-                    step.step().questions(),
-                    Optional.of("Look at <March> first."),
-                    List.of(),
-                    Optional.empty()));
+    return ReturnViewFixture.agencyStep(view).map(step -> ReturnViewFixture.of(view, step, agency));
   }
 
   static Stream<CasePageFixture> asking() {
@@ -105,8 +90,7 @@ class LimitedCasePageTest {
     CasePageFixture fixture = CasePageFixture.withStep("kent", "family-told");
     PersonId lead = fixture.contactFor("education");
     fixture.with(
-        new FamilyEvent.RelativeAdded("relative-1", Map.of("name", new Value.Text("Ann Reed"))),
-        new ContactEvent.FamilyContactNamed(lead));
+        relativeAdded("relative-1", "Ann Reed"), new ContactEvent.FamilyContactNamed(lead));
     fixture.declare(lead);
     assertThat(render(fixture.seenBy(lead)))
         .contains("/contacts\"", "You do not need to do anything");
@@ -125,9 +109,7 @@ class LimitedCasePageTest {
   @Test
   void shows_a_case_detail_as_its_label_then_its_answer_and_not_as_a_person() {
     CaseView view =
-        CasePageFixture.withStep("kent", "agency-summaries")
-            .referredWith(Map.of("died", new Value.YesNo(false)))
-            .view();
+        CasePageFixture.rapidReview().referredWith(Map.of("died", new Value.YesNo(false))).view();
 
     assertThat(render(view))
         .containsPattern(inOrder("Who this is about", ">Case details</h3>", "<dl"))

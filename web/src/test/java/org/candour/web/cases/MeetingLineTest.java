@@ -8,11 +8,11 @@ import org.candour.application.cases.CaseView;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.junit.jupiter.api.Test;
 
 class MeetingLineTest {
-  private final CaseView view =
-      CasePageFixture.withStep("kent", "agency-summaries").advance().view();
+  private final CaseView view = CasePageFixture.rapidReview().advance().view();
 
   private CaseView twelfthOnTodaysAgendaFor(String step) {
     CaseView.MeetingLink link =
@@ -26,22 +26,7 @@ class MeetingLineTest {
             new AtInstant(CasePageFixture.NOW),
             Optional.empty(),
             false);
-    return new CaseView(
-        view.caller(),
-        view.id(),
-        view.reference(),
-        view.title(),
-        view.framework(),
-        view.frameworks(),
-        view.assessment(),
-        view.history(),
-        List.of(link),
-        view.names(),
-        view.papers(),
-        view.family(),
-        view.restrictions(),
-        view.permissions(),
-        view.tag());
+    return RecordCopy.with(view, "meetings", List.of(link));
   }
 
   @Test

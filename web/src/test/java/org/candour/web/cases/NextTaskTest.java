@@ -1,15 +1,14 @@
 package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.stepDone;
 
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.journal.AgencyEvent;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.web.CasePageFixture;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -38,8 +37,7 @@ class NextTaskTest {
   private Optional<CaseTaskList> withReturnsRequested() {
     fixture.with(
         new AgencyEvent.AgenciesNamed("review-1", Set.of("hospitals")),
-        new ProgressEvent.StepDone(
-            "review-1", "summaries-requested", Optional.empty(), Optional.empty(), Map.of()));
+        stepDone("review-1", "summaries-requested"));
     return Optional.of(CaseTaskList.of(fixture.view()));
   }
 

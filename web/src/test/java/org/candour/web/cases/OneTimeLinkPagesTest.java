@@ -1,11 +1,11 @@
 package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
 import org.candour.web.assurance.learning.CaseLearningController;
 import org.candour.web.common.Link;
 import org.candour.web.people.InvitationLinkPage;
@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The pages of a case that show a link only once")
 class OneTimeLinkPagesTest {
-  private static final CaseView CASE = CasePageFixture.all().findFirst().orElseThrow().view();
+  private static final CaseView CASE = CasePageFixture.any().view();
   private static final String CASE_URL = CaseHeader.url(CASE.caller(), CASE.reference());
   private static final String LINK = "https://example.org/once";
 
   private static Document render(String template, Object view) {
-    return Jsoup.parse(TestPageRenderer.page(template, CaseHeader.subpage(CASE, "Links"), view));
+    return Jsoup.parse(rendered(template, view));
   }
 
   @Test

@@ -1,8 +1,10 @@
 package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.day;
+import static org.candour.web.PageEvents.stepDone;
+import static org.candour.web.TestPageRenderer.rendered;
 
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,9 +18,7 @@ import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -37,7 +37,7 @@ class SiblingPagesTest {
   private static final Value NO = new Value.YesNo(false);
 
   private final CasePageFixture kent =
-      CasePageFixture.withStep("kent", "agency-summaries")
+      CasePageFixture.rapidReview()
           .referredWith(
               Map.of(
                   "child-name",
@@ -63,10 +63,6 @@ class SiblingPagesTest {
           .with(
               new FamilyEvent.SubjectRecorded(
                   "relative-1", Map.of("died", NO, "seriously-harmed", YES)));
-
-  private static Value day(String day) {
-    return new Value.Moment(new OnDate(LocalDate.parse(day)));
-  }
 
   @Test
   void have_a_card_for_each_child_with_only_their_own_dates_and_relatives() {
@@ -100,9 +96,8 @@ class SiblingPagesTest {
 
   private String overview(Optional<ContactsView> contacts) {
     CaseView view = kent.view();
-    return TestPageRenderer.page(
+    return rendered(
         "cases/case.vm",
-        CaseHeader.page(view.caller(), "Case"),
         new CaseOverviewBuilder(view)
             .page(true, null, new ReturnsPageBuilder(view, Map.of(), Map.of(), true), contacts));
   }
@@ -116,9 +111,7 @@ class SiblingPagesTest {
     assertThat(page.facts()).extracting(AnswerLine::label).doesNotContain(died);
     assertThat(page.subjects().get(0).facts()).contains(new AnswerLine(died, "Yes"));
     assertThat(page.subjects().get(1).facts()).contains(new AnswerLine(died, "No"));
-    assertThat(
-            TestPageRenderer.page("cases/known.vm", CaseHeader.page(view.caller(), "Case"), page))
-        .containsOnlyOnce("20 February 2026");
+    assertThat(rendered("cases/known.vm", page)).containsOnlyOnce("20 February 2026");
   }
 
   @Test
@@ -143,9 +136,7 @@ class SiblingPagesTest {
 
   @Test
   void ask_for_a_later_death_to_be_notified_although_the_harm_was() {
-    var given =
-        new ProgressEvent.StepDone(
-            "review-1", "national-notification", Optional.empty(), Optional.empty(), Map.of());
+    var given = stepDone("review-1", "national-notification");
     kent.reported(given);
     assertThat(notice().state()).isEqualTo(StepStatus.State.MET);
 

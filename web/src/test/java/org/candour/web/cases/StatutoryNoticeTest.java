@@ -1,6 +1,8 @@
 package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.day;
+import static org.candour.web.PageEvents.stepDone;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -50,8 +52,9 @@ class StatutoryNoticeTest {
   private static final PersonId TEAM = new PersonId("team-member");
   private static final OnDate SENT = new OnDate(LocalDate.of(2026, 2, 24));
   private static final LocalDate NATIONAL_DATE = LocalDate.of(2026, 3, 17);
-  private static final StepDone OF_CASE = done(ReviewType.OF_CASE, "serious-incident-notification");
-  private static final StepDone OF_REVIEW = done("review-1", "national-panel-notice");
+  private static final StepDone OF_CASE =
+      stepDone(ReviewType.OF_CASE, "serious-incident-notification");
+  private static final StepDone OF_REVIEW = stepDone("review-1", "national-panel-notice");
   private static final StepDone THRESHOLD =
       new StepDone(
           "review-1",
@@ -187,12 +190,8 @@ class StatutoryNoticeTest {
     return names().stream().anyMatch(notice -> notice.step().equals(task.step()));
   }
 
-  private static StepDone done(String review, String step) {
-    return new StepDone(review, step, Optional.empty(), Optional.empty(), Map.of());
-  }
-
   private static CasePageFixture referred(Framework framework) {
-    Value aware = new Value.Moment(new OnDate(LocalDate.of(2026, 2, 23)));
+    Value aware = day("2026-02-23");
     Map<String, Value> facts =
         new HashMap<>(
             Map.of("died", new Value.YesNo(false), "incident-on", aware, "council-aware", aware));

@@ -1,10 +1,8 @@
 package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.stepDone;
 
-import java.util.Map;
-import java.util.Optional;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -16,9 +14,7 @@ class StepGuidanceTest {
     CasePageFixture kent = CasePageFixture.withStep("kent", "papers-sent");
     assertThat(CaseHeader.of(kent.view(), "/meetings").guidance()).isEmpty();
 
-    kent.with(
-        new ProgressEvent.StepDone(
-            "review-1", "summaries-requested", Optional.empty(), Optional.empty(), Map.of()));
+    kent.with(stepDone("review-1", "summaries-requested"));
 
     assertThat(CaseHeader.of(kent.view(), "/meetings").guidance())
         .isNotEmpty()

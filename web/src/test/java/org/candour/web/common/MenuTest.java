@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The menu")
 class MenuTest {
   private static Page page(PrimaryRole role, MenuSection section) {
-    return Page.of(CasePageFixture.all().findFirst().orElseThrow().caller(role), section, "");
+    return Page.of(CasePageFixture.any().caller(role), section, "");
   }
 
   @ParameterizedTest

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The rule behind an error")
 class RuleReferencesTest {
   private static String refusal(PrimaryRole role) {
-    CasePageFixture scene = CasePageFixture.all().findFirst().orElseThrow();
+    CasePageFixture scene = CasePageFixture.any();
     ReasonView reason =
         new ReasonView("Too soon.", "Wait.", "NA-C-24", "Working Together", "Days are whole.");
     return TEMPLATES.render(

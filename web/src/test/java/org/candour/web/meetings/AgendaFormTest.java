@@ -1,13 +1,11 @@
 package org.candour.web.meetings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.day;
 
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.Test;
@@ -21,8 +19,8 @@ class AgendaFormTest {
             .reported(
                 new ReviewEvent.FactsRecorded(
                     Map.of(
-                        "incident-on", new Value.Moment(new OnDate(LocalDate.of(2026, 2, 23))),
-                        "council-aware", new Value.Moment(new OnDate(LocalDate.of(2026, 2, 24))))))
+                        "incident-on", day("2026-02-23"),
+                        "council-aware", day("2026-02-24"))))
             .view()
             .assessment()
             .reviews()

@@ -1,6 +1,7 @@
 package org.candour.web.meetings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,9 +21,6 @@ import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
 import org.candour.web.meetings.sitting.MeetingPages;
 import org.jsoup.Jsoup;
@@ -113,8 +111,7 @@ class MeetingPageFactoryTest {
   void offer_to_book_a_rapid_review_meeting_on_day_1(CasePageFixture scenes) {
     CaseView view = scenes.view();
     CaseMeetingsPage page = CaseMeetingsPage.of(view, link -> PackStatus.NONE);
-    String html =
-        TestPageRenderer.page("meetings/case.vm", CaseHeader.subpage(view, "Meetings"), page);
+    String html = rendered("meetings/case.vm", page);
     assertThat(page.bookings()).allSatisfy(booking -> assertThat(html).contains(booking.href()));
     if (view.assessment().reviews().get(0).type().concept().toString().contains("rapid review")) {
       assertThat(page.bookings()).isNotEmpty();
@@ -167,7 +164,6 @@ class MeetingPageFactoryTest {
   @Test
   void list_the_meetings_and_call_one() {
     CasePageFixture scenes = CasePageFixture.rapidReview();
-    Page frame = Page.of(scenes.caller(), MenuSection.MEETINGS, "Meetings");
     AtInstant soon = new AtInstant(CasePageFixture.NOW.plusSeconds(86_400));
     AtInstant gone = new AtInstant(CasePageFixture.NOW.minusSeconds(864_000));
     MeetingListPage list =
@@ -179,7 +175,7 @@ class MeetingPageFactoryTest {
             CasePageFixture.NOW,
             true);
     assertEquals(1, list.ahead().size());
-    String shown = TestPageRenderer.page("meetings/meetings.vm", frame, list);
+    String shown = rendered("meetings/meetings.vm", list);
     assertTrue(shown.contains("In the last month"));
     assertTrue(shown.contains("not a working day: Christmas Day"));
     String html =

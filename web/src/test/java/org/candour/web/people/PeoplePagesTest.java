@@ -1,6 +1,8 @@
 package org.candour.web.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.CasePageFixture.policy;
+import static org.candour.web.CasePageFixture.templateText;
 import static org.candour.web.TestPageRenderer.formData;
 import static org.candour.web.TestPageRenderer.html;
 import static org.candour.web.TestPageRenderer.refused;
@@ -9,9 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,13 +19,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
 import org.candour.application.records.audittrail.PeopleHistory;
-import org.candour.config.FrameworkReader;
-import org.candour.config.published.YamlPolicyTexts;
-import org.candour.domain.body.Actor;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsSeat;
@@ -35,22 +30,17 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
-import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
-import org.candour.domain.journal.Verdict;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.people.Roster;
 import org.candour.web.CasePageFixture;
+import org.candour.web.PageEvents;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -134,21 +124,7 @@ class PeoplePagesTest {
   }
 
   private static void add(List<JournalEntry> journal, Framework framework, JournalEvent event) {
-    EntryMetadata metadata =
-        new EntryMetadata(
-            new AtInstant(CasePageFixture.NOW),
-            CasePageFixture.NOW,
-            new Actor(ANN, "Manager"),
-            EntryBasis.ACT,
-            framework.version(),
-            1);
-    journal.add(
-        new JournalEntry(
-            JournalSubject.ofPartnership("p"),
-            journal.size() + 1L,
-            metadata,
-            event,
-            Verdict.plain()));
+    PageEvents.append(journal, ANN, framework.version(), event, true);
   }
 
   private static PeopleView view(Framework framework, boolean manages) {
@@ -303,19 +279,8 @@ class PeoplePagesTest {
               BEN,
               view,
               scenes.caller(),
-              formData(
-                  "who",
-                  "ben",
-                  "what",
-                  "post:" + post,
-                  "agency",
-                  "",
-                  "from-day",
-                  "1",
-                  "from-month",
-                  "4",
-                  "from-year",
-                  "2026"));
+              formData("who", "ben", "what", "post:" + post, "agency", "")
+                  .with("from", LocalDate.of(2026, 4, 1)));
       assertEquals(
           scenes.framework.requiredDeclarations(new HoldsPost(post)).isEmpty(),
           appointmentForm.checkDeclarations().isEmpty(),
@@ -354,19 +319,8 @@ class PeoplePagesTest {
         submitted(form.flow().preview(data -> form.preview(data, UncoveredWorkSection.none())), now)
             .contains("These will be left vacant"));
     FormData day =
-        formData(
-            "when",
-            "day",
-            "because",
-            "term_over",
-            "until-day",
-            "31",
-            "until-month",
-            "3",
-            "until-year",
-            "2026",
-            "reason",
-            "x");
+        formData("when", "day", "because", "term_over", "reason", "x")
+            .with("until", LocalDate.of(2026, 3, 31));
     assertEquals(
         new AppointmentCommand.EndAppointment(
             "a1",
@@ -378,7 +332,7 @@ class PeoplePagesTest {
 
   @Test
   void add_a_person_once_and_rename_them_after() {
-    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.any();
     PeopleView view = view(scenes.framework, true);
     PersonNameForm form = new PersonNameForm(view, scenes.caller());
     FormData ben = formData("who", "ben", "name", "Ben");
@@ -396,7 +350,7 @@ class PeoplePagesTest {
 
   @Test
   void offer_a_choice_when_several_roles_match() {
-    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.any();
     AppointmentForm form =
         new AppointmentForm(
             BEN, view(scenes.framework, true), scenes.caller(), formData("what", "chair"));
@@ -406,7 +360,7 @@ class PeoplePagesTest {
 
   @Test
   void show_a_reason_at_the_field_it_concerns() {
-    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.any();
     PeopleView view = view(scenes.framework, true);
     AppointmentForm form = new AppointmentForm(BEN, view, scenes.caller(), formData("who", "ben"));
     FieldError seat = form.atControl(Reason.integrity("seat", "It is full."));
@@ -423,7 +377,7 @@ class PeoplePagesTest {
 
   @Test
   void withdraw_an_entry_with_what_was_wrong() {
-    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.any();
     WithdrawAppointmentController.View page =
         new WithdrawAppointmentController.View("Ben appointed: Post", "Entry 3", false, "/x", "/y");
     assertTrue(render("withdraw", scenes.caller(), page).contains("treated as never held"));
@@ -433,38 +387,18 @@ class PeoplePagesTest {
   void invite_to_a_role_of_an_approved_version_from_the_day_that_it_starts() {
     CasePageFixture scenes = CasePageFixture.all().iterator().next();
     Framework next =
-        new FrameworkReader()
-            .read(
-                new YamlPolicyTexts()
-                    .begun(
-                        "children",
-                        new TemplateParameters(
-                            new PartnershipId("north"),
-                            "North",
-                            "england-and-wales",
-                            LocalDate.of(2026, 1, 1)))
-                    .utf8()
-                    .replace("\nposts:\n", "\nposts:\n  zed: { name: Zonal Detective }\n")
-                    .replaceFirst("in force from: .*", "in force from: 2099-03-02")
-                    .getBytes(StandardCharsets.UTF_8))
-            .framework()
-            .orElseThrow();
+        policy(
+            templateText("children")
+                .replace("\nposts:\n", "\nposts:\n  zed: { name: Zonal Detective }\n")
+                .replaceFirst("in force from: .*", "in force from: 2099-03-02"));
     Function<String, AppointmentForm> startingIn =
-        year -> {
-          MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
-          Map.of(
-                  "what", "Zonal Detective",
-                  "agency", "council",
-                  "from-day", "2",
-                  "from-month", "3",
-                  "from-year", year)
-              .forEach(fields::putSingle);
-          return new AppointmentForm(
-              BEN,
-              view(scenes.framework, true, Optional.of(next)),
-              scenes.caller(),
-              new FormData(fields));
-        };
+        year ->
+            new AppointmentForm(
+                BEN,
+                view(scenes.framework, true, Optional.of(next)),
+                scenes.caller(),
+                formData("what", "Zonal Detective", "agency", "council")
+                    .with("from", LocalDate.parse(year + "-03-02")));
 
     AppointmentForm inTime = startingIn.apply("2099");
     assertEquals(200, inTime.roleFlow().ifValid(inTime.formData(), inTime::show).getStatus());

@@ -46,7 +46,7 @@ class PolicyPageTest {
   private static final Map<PartnershipId, Framework> FRAMEWORKS = BundledFrameworks.all();
   private static final Framework MK = FRAMEWORKS.get(new PartnershipId("mk-together"));
   private static final Map<PartnershipId, PlainPolicy> PROSE = new HashMap<>();
-  private static final Caller CALLER = CasePageFixture.all().findFirst().orElseThrow().caller();
+  private static final Caller CALLER = CasePageFixture.any().caller();
 
   static Stream<Framework> frameworks() {
     return FRAMEWORKS.values().stream();

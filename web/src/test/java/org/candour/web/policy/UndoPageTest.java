@@ -1,5 +1,6 @@
 package org.candour.web.policy;
 
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,10 +18,6 @@ import org.candour.application.policy.DraftView;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -43,12 +40,7 @@ class UndoPageTest {
   }
 
   private static String html(UndoPage page) {
-    Page frame =
-        Page.of(
-            CasePageFixture.all().findFirst().orElseThrow().caller(),
-            MenuSection.POLICY,
-            page.title());
-    return TestPageRenderer.page("policy/undo.vm", frame, page);
+    return rendered("policy/undo.vm", page);
   }
 
   @Test

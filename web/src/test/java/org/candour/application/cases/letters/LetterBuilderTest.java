@@ -1,6 +1,7 @@
 package org.candour.application.cases.letters;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.relativeAdded;
 
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,7 @@ class LetterBuilderTest {
         CasePageFixture.of(kent, kent.pathway("practice-review").orElseThrow())
             .orElseThrow()
             .with(
-                new FamilyEvent.RelativeAdded(
-                    "relative-1", Map.of("name", new Value.Text("Jo Reed"))),
+                relativeAdded("relative-1", "Jo Reed"),
                 new FamilyEvent.SubjectRecorded("relative-1", Map.of()))
             .view();
 

@@ -1,6 +1,8 @@
 package org.candour.application.meetings.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.day;
+import static org.candour.web.PageEvents.relativeAdded;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class CaseFrontSheetTest {
   @Test
   void warns_of_an_earlier_national_date() {
-    Value aware = new Value.Moment(new OnDate(LocalDate.of(2026, 2, 12)));
+    Value aware = day("2026-02-12");
     CaseView view =
         CasePageFixture.withStep("mk-together", "national-panel-outcome")
             .referredWith(Map.of("incident-on", aware, "council-aware", aware))
@@ -51,7 +53,7 @@ class CaseFrontSheetTest {
     fixture
         .referredWith(Map.of("died", new Value.YesNo(false)))
         .with(
-            new FamilyEvent.RelativeAdded("relative-1", Map.of("name", new Value.Text("Jo Reed"))),
+            relativeAdded("relative-1", "Jo Reed"),
             new FamilyEvent.SubjectRecorded("relative-1", Map.of()));
     assertThat(safety(fixture.with(died(true))))
         .as("while a sibling lives")

@@ -2,10 +2,11 @@ package org.candour.web.assurance.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.candour.web.PageEvents.stepDone;
+import static org.candour.web.TestPageRenderer.flowOf;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.cases.CaseView;
@@ -13,15 +14,12 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.audit.AuditFields;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.Test;
 
 class AuditSendingTest {
@@ -75,9 +73,7 @@ class AuditSendingTest {
     PersonId contact = fixture.contactFor("probation");
     assertThat(fixture.seenBy(contact).history().toString()).doesNotContain("Sam Reed");
 
-    fixture.with(
-        new ProgressEvent.StepDone(
-            "review-1", "sent", Optional.empty(), Optional.empty(), Map.of()));
+    fixture.with(stepDone("review-1", "sent"));
     assertThat(fixture.seenBy(contact).history().toString()).contains("Sam Reed");
   }
 
@@ -92,12 +88,11 @@ class AuditSendingTest {
             true,
             List.of(),
             true);
-    FormPage page =
-        new FormPage(
+    FormFlow page =
+        flowOf(
             "audit/questions.vm",
-            Page.plain("Questions"),
             AuditQuestionsPage.of(view, List.of(new Option("A-1", "Earlier"))));
-    FormFlow flow = FormFlow.of(form -> page).controls(AuditQuestionsPage.controls(view));
+    FormFlow flow = page.controls(AuditQuestionsPage.controls(view));
     FormData stored = AuditQuestionsPage.withStored(view, FormData.empty());
 
     assertThat(TestPageRenderer.html(flow.show(stored)))

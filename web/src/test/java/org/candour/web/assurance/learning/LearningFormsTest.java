@@ -15,7 +15,7 @@ import org.candour.web.common.form.CheckboxOptions;
 import org.junit.jupiter.api.Test;
 
 class LearningFormsTest {
-  private final CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+  private final CaseView view = CasePageFixture.any().view();
   private final CaseLearning.OfReview review =
       new CaseLearning.OfReview(
           view.assessment().reviews().get(0), true, List.of(), List.of(), Optional.empty());

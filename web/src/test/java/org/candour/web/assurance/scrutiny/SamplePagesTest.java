@@ -1,35 +1,34 @@
 package org.candour.web.assurance.scrutiny;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.assurance.scrutiny.SampleView.Repeated;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.PageModel;
+import org.candour.web.cases.FlowErrors;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -48,20 +47,8 @@ class SamplePagesTest {
       new SamplingFrame(
           LocalDate.of(2025, 1, 1), LocalDate.of(2025, 12, 31), Optional.of("rapid review"));
 
-  private static Caller caller(CasePageFixture scenes, boolean scrutinises) {
-    Caller caller = scenes.caller();
-    return new Caller(
-        caller.user(),
-        caller.name(),
-        caller.capacities(),
-        caller.agencies(),
-        !scrutinises,
-        scrutinises,
-        caller.framework());
-  }
-
   private static CasePageFixture scenes() {
-    return CasePageFixture.all().findFirst().orElseThrow();
+    return CasePageFixture.any();
   }
 
   private static SampleView.Row row(int size, int population) {
@@ -118,9 +105,8 @@ class SamplePagesTest {
   }
 
   private static String page(SampleView sample) {
-    Caller caller = caller(scenes(), true);
-    return TestPageRenderer.page(
-        "scrutiny/sample.vm", ScrutinyUrls.page(caller, "Sample"), SamplePage.of(sample, caller));
+    Caller caller = scenes().caller(PrimaryRole.SCRUTINEER);
+    return rendered("scrutiny/sample.vm", SamplePage.of(sample, caller));
   }
 
   private static FormFlow flow(Caller caller, List<SampleView.Row> rows) {
@@ -137,42 +123,18 @@ class SamplePagesTest {
     return TestPageRenderer.html(flow(caller, rows).show(SampleForm.defaults(TODAY)));
   }
 
-  private static FormData sent(String... pairs) {
-    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    String[] usual = {
-      "from-day",
-      "1",
-      "from-month",
-      "4",
-      "from-year",
-      "2025",
-      "to-day",
-      "31",
-      "to-month",
-      "3",
-      "to-year",
-      "2026",
-      "concept",
-      "",
-      "size",
-      "7",
-      "seed",
-      "48213377"
-    };
-    for (int i = 0; i < usual.length; i += 2) {
-      form.putSingle(usual[i], usual[i + 1]);
-    }
-    for (int i = 0; i < pairs.length; i += 2) {
-      form.putSingle(pairs[i], pairs[i + 1]);
-    }
-    return new FormData(form);
+  private static FormData sent(String... changes) {
+    FormData data =
+        formData("size", "7", "seed", "48213377")
+            .with("from", LocalDate.of(2025, 4, 1))
+            .with("to", LocalDate.of(2026, 3, 31));
+    data.fields().putAll(formData(changes).fields());
+    return data;
   }
 
   private static List<String> messages(FormData data) {
-    FormFlow flow = flow(caller(scenes(), true), List.of());
-    PageModel page = (PageModel) flow.ifValid(data, flow::show).getEntity();
-    FormView form = (FormView) Objects.requireNonNull(page.variables().get("form"));
-    return form.errors().stream()
+    FormFlow flow = flow(scenes().caller(PrimaryRole.SCRUTINEER), List.of());
+    return FlowErrors.of(flow, data).stream()
         .map(error -> error.control() + ": " + error.reason().message())
         .toList();
   }
@@ -198,7 +160,7 @@ class SamplePagesTest {
 
     @Test
     void is_not_on_the_list_of_what_was_drawn() {
-      String html = list(caller(scenes(), false), List.of(row(7, 23)));
+      String html = list(scenes().caller(PrimaryRole.BUSINESS_UNIT), List.of(row(7, 23)));
       assertFalse(html.contains("name=\"seed\""));
       assertTrue(html.contains("Sample of 7 cases"));
       assertTrue(html.contains("/scrutiny/samples/14\""));
@@ -207,11 +169,12 @@ class SamplePagesTest {
 
     @Test
     void lists_what_was_drawn_without_the_numbers_that_are_not_shown() {
-      String html = list(caller(scenes(), false), List.of(row(7, 23), withheldRow()));
+      String html =
+          list(scenes().caller(PrimaryRole.BUSINESS_UNIT), List.of(row(7, 23), withheldRow()));
       assertTrue(html.contains("Some figures for these samples are hidden"), html);
       assertTrue(html.contains("Sample of cases<"), html);
       assertTrue(html.contains("Number of cases: not available to you"), html);
-      String all = list(caller(scenes(), false), List.of(row(7, 23)));
+      String all = list(scenes().caller(PrimaryRole.BUSINESS_UNIT), List.of(row(7, 23)));
       assertFalse(all.contains("not available to you"), all);
     }
 

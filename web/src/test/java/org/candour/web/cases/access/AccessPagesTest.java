@@ -1,6 +1,7 @@
 package org.candour.web.cases.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.flowOf;
 import static org.candour.web.TestPageRenderer.formData;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -21,17 +22,14 @@ import org.candour.domain.time.AtInstant;
 import org.candour.engine.access.AccessDecision;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The case access pages")
 class AccessPagesTest {
-  private static final Caller DESK = CasePageFixture.all().findFirst().orElseThrow().caller();
+  private static final Caller DESK = CasePageFixture.any().caller();
 
   private static AccessView.Representative representative(
       String person, String name, boolean contact) {
@@ -74,12 +72,7 @@ class AccessPagesTest {
   private static FormFlow flow(AccessView view) {
     BusinessUnitContact contact =
         new BusinessUnitContact("Grace Field", "business manager", Optional.of("01632 960118"));
-    return FormFlow.of(
-        form ->
-            new FormPage(
-                "access/access.vm",
-                Page.of(DESK, MenuSection.CASES, "Who can see this case"),
-                AccessPage.of(view, "/p/x/cases/T-1", Optional.of(contact))));
+    return flowOf("access/access.vm", AccessPage.of(view, "/p/x/cases/T-1", Optional.of(contact)));
   }
 
   private static String render(AccessView view) {
@@ -146,16 +139,7 @@ class AccessPagesTest {
     assertEquals(
         new AccessCommand.EndConflict(bob, ""),
         new AccessForm("conflict-ended", formData("person", "p-2")).command());
-    FormData given =
-        formData(
-            "person",
-            "p-2",
-            "until-p-2-day",
-            "9",
-            "until-p-2-month",
-            "4",
-            "until-p-2-year",
-            "2026");
+    FormData given = formData("person", "p-2").with("until-p-2", LocalDate.of(2026, 4, 9));
     assertEquals(
         new AccessCommand.GiveAccess(bob, LocalDate.of(2026, 4, 9)),
         new AccessForm("give", given).command());
@@ -231,8 +215,7 @@ class AccessPagesTest {
   @Test
   void remove_access_from_a_user_who_declares_a_conflict() {
     String html =
-        TestPageRenderer.html(
-            ConflictController.flow(CasePageFixture.all().findFirst().orElseThrow().view()).show());
+        TestPageRenderer.html(ConflictController.flow(CasePageFixture.any().view()).show());
     assertTrue(html.contains("Declare the conflict and withdraw"), html);
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.web.cases.corrections;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
-import org.candour.domain.criteria.Facts;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -21,10 +22,9 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.journal.Sitting;
-import org.candour.domain.pathway.Step;
-import org.candour.domain.time.OnDate;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.Sample;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseNotices;
@@ -87,7 +87,7 @@ class CorrectionFormTest {
 
   @Test
   void offers_only_to_withdraw_a_request_for_more_time_as_the_engine_allows() {
-    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    CaseView view = CasePageFixture.any().view();
     JournalEvent asked =
         new ReturnEvent.MoreTimeAsked(
             "review-1",
@@ -109,7 +109,7 @@ class CorrectionFormTest {
 
   @Test
   void moves_when_it_happened() {
-    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.any();
     CaseView view = scenes.view();
     JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
     CorrectionForm form =
@@ -127,29 +127,17 @@ class CorrectionFormTest {
             .orElseThrow();
     assertEquals(List.of(), errors(form));
     assertEquals(
-        new CorrectionCommand.Correct(
-            opening.sequence(),
-            "happened",
-            new Value.Moment(new OnDate(java.time.LocalDate.of(2026, 2, 27)))),
+        new CorrectionCommand.Correct(opening.sequence(), "happened", day("2026-02-27")),
         form.command());
     assertTrue(render(form).contains("27 February 2026"));
   }
 
   @Test
   void is_unavailable_for_an_entry_that_another_user_recorded() {
-    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.any();
     CaseView view = scenes.view();
-    Caller team = scenes.caller();
-    Caller other =
-        new Caller(
-            new org.candour.application.common.command.TenantUser(
-                team.user().partnership(), new org.candour.domain.tenancy.PersonId("somebody")),
-            "S. Body",
-            List.of(),
-            team.agencies(),
-            false,
-            false,
-            team.framework());
+    TenantUser somebody = new TenantUser(scenes.framework.partnership(), new PersonId("somebody"));
+    Caller other = RecordCopy.with(scenes.caller(PrimaryRole.MEMBER), "user", somebody);
     JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
     assertTrue(form(view, opening).isPresent());
     assertTrue(form(scenes.view(other), opening).isEmpty());
@@ -165,24 +153,9 @@ class CorrectionFormTest {
   @Test
   void warns_before_and_after_withdrawing_a_decision_that_later_entries_depend_on() {
     CasePageFixture scenes = CasePageFixture.withStep("stockport", "chair-decision").advance();
-    Step.Decision panel = (Step.Decision) scenes.type.step("panel-decision").orElseThrow();
-    Sitting met = scenes.meeting(panel).status().items().get(0).sitting();
-    Optional<Sitting> chaired =
-        Optional.of(
-            new Sitting(
-                met.body(),
-                met.meeting(),
-                met.item(),
-                met.place(),
-                met.hash(),
-                Optional.of(met.present().get(0).person()),
-                met.present(),
-                met.votes(),
-                met.withdrawn(),
-                met.filled(),
-                met.aside()));
-    decide(scenes, panel.id(), "scr-consideration", chaired);
-    decide(scenes, "service-director-recommendation", "scr-required", Optional.empty());
+
+    scenes.decide("panel-decision", "scr-consideration");
+    scenes.decide("service-director-recommendation", "scr-required");
     String later = scenes.type.step("service-director-recommendation").orElseThrow().doneName();
     JournalEntry decision = entry(scenes.view(), DecisionEvent.DecisionMade.class);
     CorrectionForm form = form(scenes.view(), decision, "field", "withdrawn").orElseThrow();
@@ -198,7 +171,7 @@ class CorrectionFormTest {
             Map.of(Corrected.WITHDRAWN, new Value.YesNo(true))));
     assertThat(notices(scenes)).contains(later + "” relates to a decision that was withdrawn");
 
-    decide(scenes, panel.id(), "scr-consideration", chaired);
+    scenes.decide("panel-decision", "scr-consideration");
     assertThat(notices(scenes)).doesNotContain("a decision that was withdrawn");
   }
 
@@ -206,26 +179,9 @@ class CorrectionFormTest {
     return new CaseNotices(scenes.view(), "/case", Map.of()).links().toString();
   }
 
-  private static void decide(
-      CasePageFixture scenes, String step, String option, Optional<Sitting> sitting) {
-    Facts facts = scenes.view().assessment().facts();
-    List<PathwayQuestion> questions =
-        scenes.type.step(step).orElseThrow().questions().stream()
-            .filter(question -> question.applies(option, facts))
-            .toList();
-    scenes.reported(
-        new DecisionEvent.DecisionMade(
-            "review-1",
-            step,
-            option,
-            CasePageFixture.answers(questions, 0, true),
-            sitting,
-            Optional.empty()));
-  }
-
   @Test
   void a_finding_can_only_be_withdrawn() {
-    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    CaseView view = CasePageFixture.any().view();
     JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
     JournalEvent recorded = new LearningEvent.FindingRecorded("review-1", "finding-1", Map.of());
     CorrectableEntry finding =

@@ -76,11 +76,8 @@ class OpenedByMistakePagesTest {
   @Test
   void name_the_agencies_to_tell_if_it_was_passed_on() {
     CaseView view =
-        CasePageFixture.allAdvanced()
-            .map(CasePageFixture::view)
-            .filter(each -> !OutstandingReturnsWarning.of(each, "review-1").isEmpty())
-            .findFirst()
-            .orElseThrow();
+        CasePageFixture.advancedView(
+            each -> !OutstandingReturnsWarning.of(each, "review-1").isEmpty());
     FormData data =
         formData("cause", "passed-on", "area", "Eastshire")
             .with("agreed", LocalDate.of(2026, 3, 3));

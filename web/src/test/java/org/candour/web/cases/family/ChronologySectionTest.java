@@ -1,6 +1,7 @@
 package org.candour.web.cases.family;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.day;
 
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -64,10 +65,6 @@ class ChronologySectionTest {
         true,
         complete,
         events);
-  }
-
-  private static Value day(String day) {
-    return new Value.Moment(new OnDate(LocalDate.parse(day)));
   }
 
   private static SubjectView subject(String name, String incident, Map<String, Value> details) {

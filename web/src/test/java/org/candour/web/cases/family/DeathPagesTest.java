@@ -1,6 +1,8 @@
 package org.candour.web.cases.family;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.relativeAdded;
+import static org.candour.web.PageEvents.stepDone;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -18,7 +20,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
@@ -67,8 +68,7 @@ class DeathPagesTest {
         .referredWith(
             new Facts(alive).with(Map.of("child-name", new Value.Text("Mila Reed"))).values())
         .onReferral(
-            new FamilyEvent.RelativeAdded(TWIN, Map.of("name", new Value.Text("Jonah Reed"))),
-            new FamilyEvent.SubjectRecorded(TWIN, alive));
+            relativeAdded(TWIN, "Jonah Reed"), new FamilyEvent.SubjectRecorded(TWIN, alive));
   }
 
   @ParameterizedTest
@@ -122,8 +122,7 @@ class DeathPagesTest {
         CasePageFixture.rapidReview()
             .referredWith(
                 Map.of("died", new Value.YesNo(false), "child-name", new Value.Text("Mila Reed")))
-            .with(
-                new FamilyEvent.RelativeAdded(TWIN, Map.of("name", new Value.Text("Jonah Reed"))));
+            .with(relativeAdded(TWIN, "Jonah Reed"));
     StepStatus first = notice(fixture);
     SubjectForm form =
         new SubjectForm(
@@ -138,9 +137,7 @@ class DeathPagesTest {
         .filteredOn(shown -> shown.task().step().equals(NOTICE))
         .singleElement()
         .matches(shown -> !shown.task().isOverdue(CasePageFixture.NOW));
-    fixture.reported(
-        new ProgressEvent.StepDone(
-            "review-1", NOTICE, Optional.empty(), Optional.empty(), Map.of()));
+    fixture.reported(stepDone("review-1", NOTICE));
     assertThat(
             notice(fixture)
                 .occurrences()
@@ -160,7 +157,7 @@ class DeathPagesTest {
             .referredWith(
                 Map.of("died", new Value.YesNo(false), "child-name", new Value.Text("Mila Reed")))
             .with(
-                new FamilyEvent.RelativeAdded(TWIN, Map.of("name", new Value.Text("Jonah Reed"))),
+                relativeAdded(TWIN, "Jonah Reed"),
                 new FamilyEvent.SubjectRecorded(
                     TWIN,
                     Map.of(
@@ -173,9 +170,7 @@ class DeathPagesTest {
     record(fixture, "subject");
     assertThat(NoticeText.briefing(notice(fixture), fixture.view()))
         .anyMatch(note -> note.contains("covers only"));
-    var given =
-        new ProgressEvent.StepDone(
-            "review-1", NOTICE, Optional.empty(), Optional.empty(), Map.of());
+    var given = stepDone("review-1", NOTICE);
 
     StepStatus owed = notice(fixture.reportedOn(march(day), given));
     assertThat(owed.isDone()).isFalse();

@@ -1,9 +1,9 @@
 package org.candour.web.cases.family;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.relativeAdded;
+import static org.candour.web.TestPageRenderer.formData;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,12 +53,9 @@ class FamilyPagesTest {
   }
 
   private FamilyMemberForm form(String member, String... namesAndValues) {
-    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
-    for (int index = 0; index < namesAndValues.length; index += 2) {
-      fields.putSingle(namesAndValues[index], namesAndValues[index + 1]);
-    }
+
     CaseView view = fixture.view("manager");
-    return new FamilyMemberForm(view, view.family().member(member), new FormData(fields));
+    return new FamilyMemberForm(view, view.family().member(member), formData(namesAndValues));
   }
 
   @ParameterizedTest
@@ -142,7 +139,7 @@ class FamilyPagesTest {
   void with_several_subjects_a_relationship_says_whose_it_is() {
     fixture.does(
         "manager",
-        new FamilyEvent.RelativeAdded("relative-3", Map.of("name", new Value.Text("Sam Finch"))),
+        relativeAdded("relative-3", "Sam Finch"),
         new FamilyEvent.SubjectRecorded("relative-3", Map.of()));
     CaseView view = fixture.view("manager");
 

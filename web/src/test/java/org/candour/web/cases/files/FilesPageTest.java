@@ -93,7 +93,7 @@ class FilesPageTest {
 
   @Test
   void asks_for_one_file_where_another_is_replaced_and_says_what_was_wrong_with_some() {
-    CaseView caseView = CasePageFixture.all().findFirst().orElseThrow().view();
+    CaseView caseView = CasePageFixture.any().view();
     FilesView view = view(caseView, file(4, "Old.pdf", FileView.State.OPENS));
     String page = page(view, "4");
     assertTrue(page.contains("Attach a new version of “Old.pdf”"), page);
@@ -115,7 +115,7 @@ class FilesPageTest {
 
   @Test
   void offers_a_new_version_only_of_files_that_the_user_may_replace() {
-    CaseView caseView = CasePageFixture.all().findFirst().orElseThrow().view();
+    CaseView caseView = CasePageFixture.any().view();
     FilesView view =
         view(
             caseView,

@@ -1,14 +1,13 @@
 package org.candour.web.cases.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -28,14 +27,14 @@ class EntryPageTest {
     CaseView view = scene.advance().view();
     EntryPage page = EntryPage.of(view, referral(view)).orElseThrow();
 
-    assertThat(TestPageRenderer.page("cases/entry.vm", CaseHeader.subpage(view, "Entry"), page))
+    assertThat(rendered("cases/entry.vm", page))
         .contains("Referred: " + scene.type.name(), "/history/" + referral(view) + "/correct")
         .containsOnlyOnce("moj-timeline__description");
   }
 
   @Test
   void does_not_exist_for_an_entry_that_the_reader_cannot_see() {
-    CasePageFixture scene = CasePageFixture.all().findFirst().orElseThrow().advance();
+    CasePageFixture scene = CasePageFixture.any().advance();
     CaseView outsiders = scene.seenFrom("no-such-seat");
     List<Long> hidden = new ArrayList<>();
     scene.view().history().forEach(entry -> hidden.add(entry.sequence()));

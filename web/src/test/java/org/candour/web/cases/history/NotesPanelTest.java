@@ -28,7 +28,7 @@ class NotesPanelTest {
       new PrivateNote("b", "Ask Sam.", CasePageFixture.NOW, Optional.empty(), false);
 
   private static FormFlow flow(boolean editing) {
-    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    CaseView view = CasePageFixture.any().view();
     return HistoryTab.flow(view, NotesPanel.of(view, List.of(TASK, NOTE), editing, TODAY))
         .controls(PrivateNoteForm.TEXT, PrivateNoteForm.DUE_DATE);
   }

@@ -29,7 +29,7 @@ class LettersPageTest {
 
   @Test
   void links_to_a_letter_for_each_possible_recipient() {
-    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    CaseView view = CasePageFixture.any().view();
     ReviewStatus review = view.assessment().reviews().get(0);
     String html =
         TEMPLATES.render(

@@ -1,6 +1,7 @@
 package org.candour.web.cases.matters;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,8 +17,6 @@ import org.candour.application.cases.matters.MatterRegister;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,13 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RegisterPageTest {
   static Stream<CasePageFixture> matters() {
     return CasePageFixture.kindsOfMatter();
-  }
-
-  private static String render(String template, CasePageFixture fixture, Object view) {
-    return TestPageRenderer.page(
-        "matters/" + template + ".vm",
-        Page.of(fixture.caller(), MenuSection.BUSINESS, "Register"),
-        view);
   }
 
   @ParameterizedTest
@@ -49,7 +41,7 @@ class RegisterPageTest {
     ByteArrayOutputStream workbook = new ByteArrayOutputStream();
 
     String html =
-        render("register", fixture, RegisterPage.of(register, false, 1, CasePageFixture.NOW));
+        rendered("matters/register.vm", RegisterPage.of(register, false, 1, CasePageFixture.NOW));
     register.spreadsheet().writeTo(workbook);
 
     StringBuilder cells = new StringBuilder();

@@ -1,6 +1,7 @@
 package org.candour.web.cases.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.relativeAdded;
 
 import java.util.List;
 import java.util.Map;
@@ -23,12 +24,7 @@ import org.junit.jupiter.api.Test;
 class WaitingRowsTest {
   @Test
   void gives_an_agencys_contact_and_reminds_only_those_that_can_be_emailed() {
-    CaseView view =
-        CasePageFixture.allAdvanced()
-            .map(CasePageFixture::view)
-            .filter(each -> returns(each).size() > 1)
-            .findFirst()
-            .orElseThrow();
+    CaseView view = CasePageFixture.advancedView(each -> returns(each).size() > 1);
     List<Task> owed = returns(view).subList(0, 2);
     String agency = owed.get(0).owner().agency().orElseThrow();
     OrganisationContact contact =
@@ -59,13 +55,12 @@ class WaitingRowsTest {
   @Test
   void says_whom_a_task_is_about_if_the_case_has_several_subjects() {
     Value yes = new Value.YesNo(true);
-    CasePageFixture fixture = CasePageFixture.withStep("kent", "agency-summaries");
+    CasePageFixture fixture = CasePageFixture.rapidReview();
     CaseView view =
         fixture
             .referredWith(Map.of("died", new Value.YesNo(false)))
             .with(
-                new FamilyEvent.RelativeAdded(
-                    "relative-1", Map.of("name", new Value.Text("Noah Tremlett"))),
+                relativeAdded("relative-1", "Noah Tremlett"),
                 new FamilyEvent.SubjectRecorded(
                     "relative-1", Map.of("died", yes, "looked-after", yes)))
             .view();

@@ -1,6 +1,8 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.day;
+import static org.candour.web.PageEvents.stepDone;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -10,8 +12,6 @@ import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
-import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.time.OnDate;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.CasePageFixture;
 import org.candour.web.cases.CaseHeader;
@@ -22,18 +22,11 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A referral that is received on 2 March")
 class LateReferralTest {
 
-  private static Value day(int month, int day) {
-    return new Value.Moment(new OnDate(LocalDate.of(2026, month, day)));
-  }
-
   private static CaseView referred(String partnership, Map<String, Value> facts) {
-    return CasePageFixture.all()
-        .filter(
+    return CasePageFixture.first(
             fixture ->
                 fixture.framework.partnership().value().equals(partnership)
                     && fixture.type.report().isPresent())
-        .findFirst()
-        .orElseThrow()
         .referredWith(facts)
         .view();
   }
@@ -41,7 +34,13 @@ class LateReferralTest {
   private static CaseView inKent(Value aware, Value notified) {
     return referred(
         "kent",
-        Map.of("incident-on", day(2, 1), "council-aware", aware, "panel-notified-on", notified));
+        Map.of(
+            "incident-on",
+            day("2026-02-01"),
+            "council-aware",
+            aware,
+            "panel-notified-on",
+            notified));
   }
 
   private static Optional<NationalDeadline> national(CaseView view) {
@@ -50,7 +49,7 @@ class LateReferralTest {
 
   @Test
   void has_a_national_date_counted_from_an_earlier_notification() {
-    CaseView view = inKent(day(2, 12), day(2, 16));
+    CaseView view = inKent(day("2026-02-12"), day("2026-02-16"));
 
     assertThat(national(view))
         .contains(
@@ -67,30 +66,35 @@ class LateReferralTest {
 
   @Test
   void counts_from_becoming_aware_if_the_panel_was_not_notified_in_time() {
-    assertThat(national(inKent(day(2, 12), day(2, 27))).map(NationalDeadline::due))
+    assertThat(national(inKent(day("2026-02-12"), day("2026-02-27"))).map(NationalDeadline::due))
         .contains(LocalDate.of(2026, 3, 5));
     assertThat(
             national(
                     referred(
                         "mk-together",
-                        Map.of("incident-on", day(2, 1), "council-aware", day(2, 12))))
+                        Map.of(
+                            "incident-on", day("2026-02-01"), "council-aware", day("2026-02-12"))))
                 .map(NationalDeadline::due))
         .contains(LocalDate.of(2026, 3, 5));
   }
 
   @Test
   void has_none_unless_it_would_be_the_earlier() {
-    assertThat(national(inKent(day(2, 27), day(2, 27)))).as("both give 20 March").isEmpty();
+    assertThat(national(inKent(day("2026-02-27"), day("2026-02-27"))))
+        .as("both give 20 March")
+        .isEmpty();
     assertThat(
             national(
-                referred("dudley", Map.of("incident-on", day(2, 1), "council-aware", day(2, 12)))))
+                referred(
+                    "dudley",
+                    Map.of("incident-on", day("2026-02-01"), "council-aware", day("2026-02-12")))))
         .as("the policy already counts from becoming aware")
         .isEmpty();
   }
 
   @Test
   void gives_the_national_date_on_the_tabs_where_dates_are_chosen() {
-    CaseView view = inKent(day(2, 12), day(2, 16));
+    CaseView view = inKent(day("2026-02-12"), day("2026-02-16"));
     assertThat(List.of("/returns", "/meetings", "/report"))
         .allSatisfy(
             tab -> assertThat(CaseHeader.of(view, tab).guidance().get(0)).contains("9 March 2026"));
@@ -100,23 +104,17 @@ class LateReferralTest {
   void lets_returns_be_due_earlier_without_a_reason() {
     LocalDate earlier = LocalDate.of(2026, 3, 5);
     CaseView view =
-        CasePageFixture.withStep("kent", "agency-summaries")
+        CasePageFixture.rapidReview()
             .referredWith(
                 Map.of(
                     "incident-on",
-                    day(2, 1),
+                    day("2026-02-01"),
                     "council-aware",
-                    day(2, 12),
+                    day("2026-02-12"),
                     "panel-notified-on",
-                    day(2, 16)))
+                    day("2026-02-16")))
             .onReferral(new AgencyEvent.AgenciesNamed("review-1", Set.of("education")))
-            .onReferral(
-                new ProgressEvent.StepDone(
-                    "review-1",
-                    "summaries-requested",
-                    Optional.empty(),
-                    Optional.empty(),
-                    Map.of()))
+            .onReferral(stepDone("review-1", "summaries-requested"))
             .onReferral(
                 new AgencyEvent.AgenciesAsked(
                     "review-1",

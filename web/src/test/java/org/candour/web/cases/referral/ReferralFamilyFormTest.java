@@ -1,27 +1,22 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.LocalDate;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.common.form.FieldError;
-import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.Test;
 
 class ReferralFamilyFormTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 3, 2);
 
   private static ReferralFamilyForm form(String... namesAndValues) {
-    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
-    for (int index = 0; index < namesAndValues.length; index += 2) {
-      fields.putSingle(namesAndValues[index], namesAndValues[index + 1]);
-    }
+
     return new ReferralFamilyForm(
-        new PathwayCaseFixture().caller("manager").framework(), new FormData(fields));
+        new PathwayCaseFixture().caller("manager").framework(), formData(namesAndValues));
   }
 
   @Test

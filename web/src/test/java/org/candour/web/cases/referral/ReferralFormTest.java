@@ -1,10 +1,11 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.formData;
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,9 +13,6 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
@@ -30,11 +28,9 @@ class ReferralFormTest {
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void is_offered_unless_it_is_assurance(CasePageFixture scenes) {
-    Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer");
     assertTrue(
-        TestPageRenderer.page(
+        rendered(
                     "cases/referral/types.vm",
-                    frame,
                     new ReviewTypeChoicePage(
                         "", "", ReviewTypeOption.of(scenes.caller(), "/p/x/refer")))
                 .contains("/refer/" + scenes.type.id())
@@ -60,8 +56,7 @@ class ReferralFormTest {
   }
 
   private static ReferralOutline into(String type, Map<String, Value> facts) {
-    CasePageFixture fixture =
-        CasePageFixture.all().filter(each -> each.type.id().equals(type)).findFirst().orElseThrow();
+    CasePageFixture fixture = CasePageFixture.first(each -> each.type.id().equals(type));
     CaseView view = fixture.referredWith(facts).view();
     return new ReferralOutline(ReferralForm.blank(type, fixture.caller(), Optional.of(view)));
   }
@@ -85,18 +80,13 @@ class ReferralFormTest {
 
   private static ReferralForm askingForFamily(String... namesAndValues) {
     CasePageFixture fixture =
-        CasePageFixture.all()
-            .filter(
-                each ->
-                    each.type.referral().questions().stream()
-                        .anyMatch(ask -> ask.field().id().equals("family")))
-            .findFirst()
-            .orElseThrow();
-    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
-    for (int index = 0; index < namesAndValues.length; index += 2) {
-      fields.putSingle(namesAndValues[index], namesAndValues[index + 1]);
-    }
-    return new ReferralForm(fixture.type, fixture.caller(), new FormData(fields), Optional.empty());
+        CasePageFixture.first(
+            each ->
+                each.type.referral().questions().stream()
+                    .anyMatch(ask -> ask.field().id().equals("family")));
+
+    return new ReferralForm(
+        fixture.type, fixture.caller(), formData(namesAndValues), Optional.empty());
   }
 
   @Test
@@ -181,10 +171,7 @@ class ReferralFormTest {
 
   private static ReferralForm domesticHomicide(Map<String, String> fields) {
     CasePageFixture fixture =
-        CasePageFixture.all()
-            .filter(each -> each.type.id().equals("domestic-homicide-rapid-review"))
-            .findFirst()
-            .orElseThrow();
+        CasePageFixture.first(each -> each.type.id().equals("domestic-homicide-rapid-review"));
     return new ReferralForm(
         fixture.type,
         fixture.caller(),

@@ -2,10 +2,10 @@ package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.candour.web.PageEvents.day;
 import static org.candour.web.TestPageRenderer.formData;
 
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,6 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
-import org.candour.domain.time.OnDate;
 import org.candour.engine.cases.PublicReferralRules;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
@@ -55,10 +54,7 @@ class ReferralSectionsTest {
           Optional.empty());
 
   private static CasePageFixture fixture(String type) {
-    return CasePageFixture.all()
-        .filter(each -> each.type.id().equals(type))
-        .findFirst()
-        .orElseThrow();
+    return CasePageFixture.first(each -> each.type.id().equals(type));
   }
 
   private static Stream<CasePageFixture> templateAndExample() {
@@ -365,8 +361,7 @@ class ReferralSectionsTest {
     CasePageFixture fixture = CasePageFixture.of(policy, policy.caseTypes().get(0)).orElseThrow();
     var death =
         new FamilyEvent.FamilyMemberChanged(
-            Family.SUBJECT,
-            Map.of(FamilyFields.DIED_ON, new Value.Moment(new OnDate(LocalDate.of(2026, 3, 1)))));
+            Family.SUBJECT, Map.of(FamilyFields.DIED_ON, day("2026-03-01")));
 
     assertThatThrownBy(() -> fixture.reported(death))
         .hasMessageContaining("The answer to “Type of incident” says");

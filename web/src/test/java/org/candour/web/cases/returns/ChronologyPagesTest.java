@@ -1,5 +1,6 @@
 package org.candour.web.cases.returns;
 
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.ChronologyTarget;
-import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnView.Saved;
 import org.candour.application.cases.returns.ReturnViewFixture;
@@ -26,15 +25,12 @@ import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SeenSubjects;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
+import org.candour.web.RecordCopy;
 import org.candour.web.common.Pager;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -57,28 +53,11 @@ class ChronologyPagesTest {
   }
 
   private static ReturnView asking(Value saved) {
-    CaseView view =
-        CasePageFixture.allAdvanced()
-            .map(CasePageFixture::view)
-            .filter(caseView -> step(caseView).isPresent())
-            .findFirst()
-            .orElseThrow();
-    return ReturnViewFixture.of(
-        view,
-        new ReturnLocator(
-            view.reference(), "review-1", step(view).orElseThrow().step().id(), "police"),
-        "The police",
-        step(view).orElseThrow(),
-        List.of(new PathwayQuestion(ASKED, Optional.empty(), Set.of(), Optional.empty(), Set.of())),
-        Optional.empty(),
-        List.of(new Saved("chronology", saved, "Sam Field", CasePageFixture.NOW, 7)),
-        Optional.empty());
-  }
-
-  private static Optional<StepStatus> step(CaseView view) {
-    return view.assessment().reviews().get(0).steps().stream()
-        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
-        .findFirst();
+    return RecordCopy.with(
+        ReturnViewFixture.any(new Saved("chronology", saved, "Sam Field", CasePageFixture.NOW, 7)),
+        "askedQuestions",
+        List.of(
+            new PathwayQuestion(ASKED, Optional.empty(), Set.of(), Optional.empty(), Set.of())));
   }
 
   private static DraftChronology rows(Value saved) {
@@ -114,9 +93,8 @@ class ChronologyPagesTest {
   }
 
   private static String list(DraftChronology draftChronology, String was) {
-    return TestPageRenderer.page(
+    return rendered(
         "returns/chronology.vm",
-        CaseHeader.subpage(draftChronology.view().inCase(), "Chronology"),
         ChronologyPage.of(draftChronology, 1, was, FormData.empty(), List.of()));
   }
 
@@ -125,11 +103,10 @@ class ChronologyPagesTest {
     ReturnView view = asking(new Value.Rows(List.of(EARLY)));
     ReturnForm form = new ReturnForm(view, FormData.empty());
     String html =
-        TestPageRenderer.page(
+        rendered(
             "returns/return.vm",
-            CaseHeader.subpage(view.inCase(), "Answer"),
             ReturnPage.of(
-                view, List.of(), form.formData(), List.<FieldError>of(), CasePageFixture.NOW));
+                view, List.of(), form.formData(), List.<FieldError>of(), CasePageFixture.NOW, 1));
     assertTrue(html.contains("Write the chronology"), html);
     assertFalse(html.contains("name=\"answer-chronology"), html);
     assertEquals(
@@ -178,9 +155,8 @@ class ChronologyPagesTest {
         Question.of(
             ChronologyPage.ENTRY + column.id(), column, Optional.empty(), false, ticked, List.of());
     String html =
-        TestPageRenderer.page(
+        rendered(
             "returns/chronology.vm",
-            CaseHeader.subpage(draft.view().inCase(), "Chronology"),
             new ChronologyPage(
                 "Case",
                 "Police",

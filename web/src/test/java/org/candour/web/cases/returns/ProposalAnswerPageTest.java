@@ -31,11 +31,7 @@ class ProposalAnswerPageTest {
 
   private static String askedUntil(LocalDate day) {
     CaseView view =
-        CasePageFixture.allAdvanced()
-            .map(CasePageFixture::view)
-            .filter(each -> !AgencyReturn.in(each.assessment()).isEmpty())
-            .findFirst()
-            .orElseThrow();
+        CasePageFixture.advancedView(each -> !AgencyReturn.in(each.assessment()).isEmpty());
     AgencyReturn owed = AgencyReturn.in(view.assessment()).get(0);
     JournalEntry entry = view.history().get(0);
     ReturnEvent asked =

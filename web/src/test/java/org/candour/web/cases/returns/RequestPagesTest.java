@@ -2,6 +2,7 @@ package org.candour.web.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.formData;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,6 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.Directory;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
@@ -108,10 +107,7 @@ class RequestPagesTest {
         new AgencyOptionsBuilder(view, form.target(), directory, List.of(), form.data()).build();
 
     assertThat(
-            TestPageRenderer.page(
-                "returns/ask.vm",
-                CaseHeader.subpage(view, "Request"),
-                AgencyRequestPage.of(view, form, groups, true, List.of())))
+            rendered("returns/ask.vm", AgencyRequestPage.of(view, form, groups, true, List.of())))
         .contains("value=\"org-1\"", "Mill &lt;School&gt;")
         .doesNotContain("Closed School");
   }
@@ -127,20 +123,17 @@ class RequestPagesTest {
         .extracting(ReturnsPage.Group::section)
         .flatExtracting(ReturnsPage.Section::rows)
         .allSatisfy(row -> assertThat(row.actions().chase()).isEmpty());
-    assertThat(
-            TestPageRenderer.page("returns/returns.vm", CaseHeader.subpage(view, "Returns"), page))
+    assertThat(rendered("returns/returns.vm", page))
         .containsAnyOf("Agency returns", " received</h2>");
   }
 
   @Test
   void say_that_returns_were_collected_outside_and_offer_no_request() {
-    CaseView view =
-        CasePageFixture.withStep("kent", "agency-summaries").doneOutside("agency-summaries").view();
+    CaseView view = CasePageFixture.rapidReview().doneOutside("agency-summaries").view();
     ReturnsPage page =
         new ReturnsPageBuilder(view, Map.of(), Map.of(), true)
             .build(Optional.empty(), List.of(), Optional.empty(), 1);
-    assertThat(
-            TestPageRenderer.page("returns/returns.vm", CaseHeader.subpage(view, "Returns"), page))
+    assertThat(rendered("returns/returns.vm", page))
         .contains("These returns were collected outside Candour")
         .doesNotContain("No agencies have been asked", "Request agency returns");
   }
@@ -211,10 +204,8 @@ class RequestPagesTest {
         new AgencyRequestForm(target, view.assessment().facts(), FormData.empty());
 
     assertThat(
-            TestPageRenderer.page(
-                "returns/ask.vm",
-                CaseHeader.subpage(view, "Request"),
-                AgencyRequestPage.of(view, form, List.of(), true, List.of())))
+            rendered(
+                "returns/ask.vm", AgencyRequestPage.of(view, form, List.of(), true, List.of())))
         .contains("Each return is due 5 working days after the request to that agency.")
         .doesNotContain("Returns are due on");
   }

@@ -1,72 +1,33 @@
 package org.candour.web.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.flowOf;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Optional;
-import org.candour.application.cases.CaseView;
-import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnViewFixture;
 import org.candour.domain.form.Option;
-import org.candour.domain.pathway.Owner;
-import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The page of a return that needs a manager's approval")
 class ReturnApprovalPagesTest {
-  private static Optional<StepStatus> step(CaseView view) {
-    return view.assessment().reviews().get(0).steps().stream()
-        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
-        .findFirst();
-  }
 
   /** Renders the page of a return as if its policy required approval. */
   private static String page(ManagerApprovalPanel approval) {
-    CaseView view =
-        CasePageFixture.allAdvanced()
-            .map(CasePageFixture::view)
-            .filter(caseView -> step(caseView).isPresent())
-            .findFirst()
-            .orElseThrow();
-    StepStatus step = step(view).orElseThrow();
-    ReturnView returnView =
-        ReturnViewFixture.of(
-            view,
-            new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
-            "The police",
-            step,
-            step.step().questions(),
-            Optional.empty(),
-            List.of(),
-            Optional.empty());
+    ReturnView returnView = ReturnViewFixture.any();
     ReturnPage plain =
-        ReturnPage.of(returnView, List.of(), FormData.empty(), List.of(), CasePageFixture.NOW);
-    ReturnPage shown =
-        new ReturnPage(
-            plain.request(),
-            plain.links(),
-            plain.draft(),
-            approval,
-            plain.files(),
-            plain.documents(),
-            plain.sent(),
-            plain.withdrawable(),
-            plain.received(),
-            plain.options(),
-            plain.restricted());
-    FormPage page = new FormPage("returns/return.vm", CaseHeader.subpage(view, "Answer"), shown);
-    return TestPageRenderer.html(
-        FormFlow.of(form -> page).show(TestPageRenderer.formData("manager", "pat")));
+        ReturnPage.of(returnView, List.of(), FormData.empty(), List.of(), CasePageFixture.NOW, 1);
+    ReturnPage shown = RecordCopy.with(plain, "approval", approval);
+    FormFlow page = flowOf("returns/return.vm", shown);
+    return TestPageRenderer.html(page.show(TestPageRenderer.formData("manager", "pat")));
   }
 
   @Test

@@ -1,8 +1,10 @@
 package org.candour.web.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.flowOf;
 import static org.candour.web.TestPageRenderer.formData;
 import static org.candour.web.TestPageRenderer.inOrder;
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,7 +16,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
-import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnView.Saved;
 import org.candour.application.cases.returns.ReturnViewFixture;
@@ -30,15 +31,14 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.Sample;
 import org.candour.web.StepStatusFixtures;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FieldFingerprints;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,15 +62,7 @@ class ReturnPagesTest {
   }
 
   private static ReturnView of(CaseView view, StepStatus step, Saved... saved) {
-    return ReturnViewFixture.of(
-        view,
-        new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
-        "The police",
-        step,
-        step.step().questions(),
-        Optional.of("Look at <March> first."),
-        List.of(saved),
-        Optional.empty());
+    return ReturnViewFixture.of(view, step, "police", saved);
   }
 
   private static PathwayQuestion narrative(ReturnView view) {
@@ -85,12 +77,11 @@ class ReturnPagesTest {
   }
 
   private static String render(ReturnView view, FormData data, List<FieldError> errors) {
-    FormPage page =
-        new FormPage(
+    FormFlow page =
+        flowOf(
             "returns/return.vm",
-            CaseHeader.subpage(view.inCase(), "Answer"),
-            ReturnPage.of(view, List.of(), data, errors, CasePageFixture.NOW));
-    return TestPageRenderer.html(FormFlow.of(form -> page).reject(data, errors));
+            ReturnPage.of(view, List.of(), data, errors, CasePageFixture.NOW, 1));
+    return TestPageRenderer.html(page.reject(data, errors));
   }
 
   static Stream<CasePageFixture> asking() {
@@ -109,6 +100,7 @@ class ReturnPagesTest {
     assertTrue(html.contains("value=\"send\""), html);
     assertTrue(html.contains("Look at &lt;March&gt; first."), html);
     assertTrue(html.contains("name=\"answer-"), html);
+    assertThat(html).doesNotContain("app-rule", "Assumed", "name=\"do\" value=\"answer\"");
     String form = html.substring(html.indexOf("name=\"shown\""));
     String pressedByEnter = form.substring(form.indexOf("<button"));
     assertTrue(pressedByEnter.startsWith("<button type=\"submit\" name=\"do\" value=\"save\""));
@@ -141,7 +133,7 @@ class ReturnPagesTest {
 
   private static List<String> dueLines(CaseView view, StepStatus step) {
     return ReturnPage.of(
-            of(view, step), List.of(), FormData.empty(), List.of(), CasePageFixture.NOW)
+            of(view, step), List.of(), FormData.empty(), List.of(), CasePageFixture.NOW, 1)
         .request()
         .due();
   }
@@ -185,15 +177,6 @@ class ReturnPagesTest {
             .contains("Never seen.</textarea>"));
   }
 
-  @ParameterizedTest
-  @MethodSource("sample")
-  void show_no_rule_ids_and_send_no_nil_return_unconfirmed(CasePageFixture scenes) {
-    ReturnView view = of(scenes.view());
-
-    assertThat(render(view, FormData.empty(), List.of()))
-        .doesNotContain("app-rule", "Assumed", "name=\"do\" value=\"answer\"");
-  }
-
   @Test
   void keep_the_selected_type_of_return_with_the_draft() {
     ReturnView blank =
@@ -203,19 +186,7 @@ class ReturnPagesTest {
             .findFirst()
             .orElseThrow();
     String second = new ReturnForm(blank, FormData.empty()).options().get(1).id();
-    ReturnView saved =
-        new ReturnView(
-            blank.inCase(),
-            blank.locator(),
-            blank.agencyName(),
-            blank.status(),
-            blank.askedQuestions(),
-            blank.text(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of(),
-            Optional.of(second));
+    ReturnView saved = RecordCopy.with(blank, "chosen", Optional.of(second));
 
     assertThat(new ReturnForm(blank, formData("option", second)).save())
         .map(command -> ((ReturnCommand.SaveReturn) command).answers().get(ReturnView.CHOSEN))
@@ -287,16 +258,7 @@ class ReturnPagesTest {
                         : new PathwayQuestion(
                             ask.field(), ask.rule(), ask.onlyFor(), ask.onlyWhen(), Set.of("no")))
             .toList();
-    ReturnView view =
-        ReturnViewFixture.of(
-            died.inCase(),
-            died.locator(),
-            "The police",
-            died.status(),
-            opposite,
-            Optional.empty(),
-            List.of(),
-            Optional.empty());
+    ReturnView view = RecordCopy.with(died, "askedQuestions", opposite);
 
     assertThat(render(view, FormData.empty(), List.of()))
         .contains("answer-basic-facts")
@@ -320,10 +282,9 @@ class ReturnPagesTest {
     CaseView view = asking().findFirst().orElseThrow().view();
     List<FileView> files = view.history().stream().map(entry -> file(entry.sequence())).toList();
     String html =
-        TestPageRenderer.page(
+        rendered(
             "returns/return.vm",
-            CaseHeader.subpage(view, "Answer"),
-            ReturnPage.of(of(view), files, FormData.empty(), List.of(), CasePageFixture.NOW));
+            ReturnPage.of(of(view), files, FormData.empty(), List.of(), CasePageFixture.NOW, 1));
     assertTrue(html.contains(">Remove<"), html);
     for (JournalEntry entry : view.history()) {
       assertEquals(
@@ -374,14 +335,9 @@ class ReturnPagesTest {
 
   private static ReturnView sentReturn(CaseView view, StepStatus step) {
     JournalEntry entry = view.history().get(0);
-    return ReturnViewFixture.of(
-        view,
-        new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
-        "The police",
-        step,
-        step.step().questions(),
-        Optional.empty(),
-        List.of(),
+    return RecordCopy.with(
+        of(view, step),
+        "sent",
         Optional.of(
             new ReturnView.Sent(
                 entry.sequence(),

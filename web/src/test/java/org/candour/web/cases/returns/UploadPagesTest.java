@@ -17,7 +17,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.HeldFile;
 import org.candour.application.cases.returns.FormReading;
 import org.candour.application.cases.returns.Respondents;
-import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnUpload;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnViewFixture;
@@ -40,6 +39,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -53,15 +53,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class UploadPagesTest {
 
   private static ReturnView request(CaseView view, StepStatus step) {
-    return ReturnViewFixture.of(
-        view,
-        new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
-        "The police",
-        step,
-        step.step().askedQuestions(),
-        Optional.empty(),
-        List.of(),
-        Optional.empty());
+    return RecordCopy.with(
+        ReturnViewFixture.of(view, step, "police"), "askedQuestions", step.step().askedQuestions());
   }
 
   /** Returns the first request that asks each kind of question, alone or as a column. */
@@ -158,11 +151,10 @@ class UploadPagesTest {
   @Test
   void needs_an_unreadable_date_corrected_or_left_out_and_keeps_what_was_typed()
       throws IOException {
-    CaseView view = CasePageFixture.withStep("kent", "agency-summaries").view();
+    CaseView view = CasePageFixture.rapidReview().view();
     UploadCheckForm check =
         filledIn(
-            request(
-                view, view.assessment().reviews().get(0).step("agency-summaries").orElseThrow()),
+            summaries(view),
             field -> field.kind() == FieldKind.DAY ? "31/11/2025" : example(field));
     FormData data =
         check.initial().with("sender", "Priya Nair").with("answer-involvement", "Two <visits>.");
@@ -182,11 +174,8 @@ class UploadPagesTest {
 
   @Test
   void lists_what_was_entered_once_the_file_has_gone() {
-    CaseView view = CasePageFixture.withStep("kent", "agency-summaries").view();
-    FormFlow flow =
-        ReturnUploadController.fileFlow(
-            request(
-                view, view.assessment().reviews().get(0).step("agency-summaries").orElseThrow()));
+    CaseView view = CasePageFixture.rapidReview().view();
+    FormFlow flow = ReturnUploadController.fileFlow(summaries(view));
     FormData data =
         FormData.empty()
             .with("sender", "Priya Nair")
@@ -212,9 +201,7 @@ class UploadPagesTest {
   @Test
   void asks_of_an_unread_file_only_the_conditions_of_its_type_of_return() {
     CaseView view =
-        CasePageFixture.withStep("kent", "agency-summaries")
-            .referredWith(Map.of("died", new Value.YesNo(true)))
-            .view();
+        CasePageFixture.rapidReview().referredWith(Map.of("died", new Value.YesNo(true))).view();
     HeldFile scan =
         new HeldFile(
             "token",
@@ -228,14 +215,7 @@ class UploadPagesTest {
             "", "", Optional.empty(), List.of(), Optional.empty(), List.of(), List.of());
     UploadCheckForm check =
         new UploadCheckForm(
-            new ReturnUpload(
-                request(
-                    view,
-                    view.assessment().reviews().get(0).step("agency-summaries").orElseThrow()),
-                scan,
-                nothing),
-            Respondents.NONE,
-            false);
+            new ReturnUpload(summaries(view), scan, nothing), Respondents.NONE, false);
 
     assertThat(check.shownFields(check.initial())).isEmpty();
     assertThat(
@@ -245,15 +225,18 @@ class UploadPagesTest {
 
   @Test
   void shows_a_remark_beside_its_answer() throws IOException {
-    CaseView view = CasePageFixture.withStep("kent", "agency-summaries").view();
+    CaseView view = CasePageFixture.rapidReview().view();
     UploadCheckForm check =
         filledIn(
-            request(
-                view, view.assessment().reviews().get(0).step("agency-summaries").orElseThrow()),
+            summaries(view),
             field -> field.id().equals("involvement") ? "Given 50 \ue123g." : example(field));
 
     assertThat(TestPageRenderer.html(check.flow().show(check.initial())))
         .containsSubsequence(
             "Given 50 [symbol]g.", VisibleText.SYMBOL, "name=\"answer-involvement\"");
+  }
+
+  private static ReturnView summaries(CaseView view) {
+    return request(view, view.assessment().reviews().get(0).step("agency-summaries").orElseThrow());
   }
 }

@@ -1,11 +1,10 @@
 package org.candour.web.cases.steps;
 
+import static org.candour.web.TestPageRenderer.formData;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,12 +33,6 @@ class EscalationFormTest {
     return StepForm.of(disagreed.view("director"), PLACE, formData).orElseThrow();
   }
 
-  private static FormData because(String reason) {
-    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    form.putSingle("reason", reason);
-    return new FormData(form);
-  }
-
   @Test
   void says_who_it_goes_to_and_asks_only_why() {
     String html =
@@ -54,7 +47,10 @@ class EscalationFormTest {
   void requires_a_reason() {
     assertEquals(
         List.of("Enter why it is being escalated"),
-        FlowErrors.of(form(because("")).flow(NoticePanel::none, List::of), because("")).stream()
+        FlowErrors.of(
+                form(formData("reason", "")).flow(NoticePanel::none, List::of),
+                formData("reason", ""))
+            .stream()
             .map(w -> w.reason().message())
             .toList());
   }
@@ -63,7 +59,7 @@ class EscalationFormTest {
   void names_the_next_level() {
     assertEquals(
         new DecisionCommand.EscalateDisagreement("review-1", "decide", 2, "No way was found."),
-        form(because("No way was found.")).command());
+        form(formData("reason", "No way was found.")).command());
   }
 
   @Test

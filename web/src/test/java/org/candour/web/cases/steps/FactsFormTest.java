@@ -64,6 +64,7 @@ class FactsFormTest {
   void records_nothing_when_submitted_unchanged(CasePageFixture scenes) {
     CaseView view = scenes.view();
     String page = page(view);
+    assertThat(page).contains(" checked");
     assertEquals(
         List.of(": Change at least one of the answers, or cancel"),
         messages(form(view, submitted(view, page)).errors()));

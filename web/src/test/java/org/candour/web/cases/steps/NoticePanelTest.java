@@ -16,6 +16,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.Offer;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
@@ -42,7 +43,7 @@ class NoticePanelTest {
   }
 
   private static String page(NoticeView notice) {
-    CasePageFixture scenes = CasePageFixture.all().findFirst().orElseThrow();
+    CasePageFixture scenes = CasePageFixture.any();
     CaseView view = scenes.view();
     Offer offer =
         view.assessment().reviews().get(0).offers().stream()
@@ -72,19 +73,7 @@ class NoticePanelTest {
   void does_not_ask_to_be_recorded_while_its_emails_are_queued() {
     Sending queued = new Sending(Instant.parse("2026-01-14T09:15:00Z"), List.of(ANN), List.of());
     String html =
-        page(
-            new NoticeView(
-                "review-1",
-                "told",
-                "Agencies told",
-                "There is an outcome.",
-                List.of(ANN),
-                List.of(),
-                List.of(),
-                false,
-                false,
-                Optional.of(queued),
-                Optional.empty()));
+        page(RecordCopy.with(notice(List.of(), Optional.of(queued)), "without", List.of()));
     assertTrue(html.contains("This task will be completed for you"), html);
     assertFalse(html.contains("Record it yourself"), html);
   }
@@ -120,22 +109,10 @@ class NoticePanelTest {
 
   @Test
   void among_several_starts_as_an_email_and_never_as_told() {
-    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    CaseView view = CasePageFixture.any().view();
     String step = view.assessment().reviews().get(0).steps().get(0).step().id();
     List<NoticeView> notices =
-        List.of(
-            new NoticeView(
-                "review-1",
-                step,
-                "Told",
-                "There is an outcome.",
-                List.of(ANN),
-                List.of(BEN),
-                List.of(),
-                false,
-                false,
-                Optional.empty(),
-                Optional.empty()));
+        List.of(RecordCopy.with(notice(List.of(), Optional.empty()), "step", step));
     StepForm.Target target = new StepForm.Target("review-1", step, "notices");
     NoticesForm form = new NoticesForm(view, target, notices, true);
     assertThat(TestPageRenderer.html(form.flow().show(form.initialData())))

@@ -1,6 +1,8 @@
 package org.candour.web.cases.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.stepDone;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -12,7 +14,6 @@ import org.candour.application.cases.matters.MatterView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ScrutinyRules;
@@ -61,9 +62,8 @@ class ScrutinyRecordTest {
                 null,
                 new ReturnsPageBuilder(view, Map.of(), Map.of(), true),
                 Optional.empty());
-    return TestPageRenderer.page(
+    return rendered(
         "matters/matter.vm",
-        CaseHeader.subpage(view, view.title()),
         MatterPage.of(MatterView.of(view).orElseThrow(), view, Set.of()).with(overview, view));
   }
 
@@ -85,9 +85,7 @@ class ScrutinyRecordTest {
     assertThat(recordPage(audit.view())).doesNotContain("Read the report");
 
     audit.with(REPORT);
-    audit.reported(
-        new ProgressEvent.StepDone(
-            "review-1", "audit-submitted", Optional.empty(), Optional.empty(), Map.of()));
+    audit.reported(stepDone("review-1", "audit-submitted"));
 
     StepForm task =
         StepForm.of(
@@ -127,7 +125,7 @@ class ScrutinyRecordTest {
 
   @Test
   void gives_the_scrutineers_own_decision_by_its_label() {
-    CasePageFixture sampled = CasePageFixture.withStep("kent", "agency-summaries");
+    CasePageFixture sampled = CasePageFixture.rapidReview();
     Step.Decision decision = (Step.Decision) sampled.type.step("decision").orElseThrow();
     JournalEvent own =
         new ScrutinyAuditEvent.OwnDecisionRecorded(

@@ -25,7 +25,7 @@ class SettlementFormTest {
             "recurrent-themes",
             new Value.YesNo(true));
     CasePageFixture kent =
-        CasePageFixture.withStep("kent", "agency-summaries")
+        CasePageFixture.rapidReview()
             .advance()
             .reported(
                 new DecisionEvent.DisagreementRaised(

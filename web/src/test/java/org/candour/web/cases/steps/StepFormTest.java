@@ -1,6 +1,7 @@
 package org.candour.web.cases.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.stepDone;
 import static org.candour.web.TestPageRenderer.inOrder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -12,16 +13,12 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.domain.body.Actor;
-import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -49,17 +46,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("sampled")
 @DisplayName("The form for a step")
 class StepFormTest {
-  @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#sample")
-  void exists_for_every_offer(CasePageFixture scenes) {
-    CaseView view = scenes.advance().view();
-    for (Offer offer : view.assessment().reviews().get(0).offers()) {
-      if (offer.act() != Offer.Act.PLAN_MEETING) {
-        String html = render(view, offer);
-        assertTrue(html.contains("<form"), html);
-      }
-    }
-  }
 
   @ParameterizedTest
   @MethodSource("org.candour.web.CasePageFixture#sample")
@@ -67,6 +53,7 @@ class StepFormTest {
     CaseView view = scenes.advance().view();
     for (Offer offer : view.assessment().reviews().get(0).offers()) {
       if (offer.act() != Offer.Act.PLAN_MEETING) {
+        assertThat(render(view, offer)).contains("<form");
         FormData formData = formData(offer);
         String html = TestPageRenderer.submitted(flow(view, offer, formData), formData);
         assertTrue(html.contains("<title>Error: "), html);
@@ -78,22 +65,14 @@ class StepFormTest {
   @Test
   void shows_the_referral_until_the_review_has_an_outcome() {
     CaseView view = CasePageFixture.withStep("stockport", "chair-decision").advance().view();
-    Offer offer =
-        view.assessment().reviews().get(0).offers().stream()
-            .filter(each -> each.act() == Offer.Act.DECIDE)
-            .findFirst()
-            .orElseThrow();
+    Offer offer = offer(view, each -> each.act() == Offer.Act.DECIDE);
     assertTrue(render(view, offer).contains("What was referred"));
   }
 
   @Test
   void shows_the_policys_guidance() {
     CaseView view = CasePageFixture.withStep("kent", "others-informed").view();
-    Offer offer =
-        view.assessment().reviews().get(0).offers().stream()
-            .filter(each -> each.step().equals("others-informed"))
-            .findFirst()
-            .orElseThrow();
+    Offer offer = offer(view, each -> each.step().equals("others-informed"));
 
     assertTrue(render(view, offer).contains("Do not share case documents."));
   }
@@ -101,29 +80,12 @@ class StepFormTest {
   @Test
   void shows_the_recommendation_that_a_decision_answers() {
     CasePageFixture scenes = CasePageFixture.withStep("stockport", "chair-decision").advance();
-    Step.Decision panel = (Step.Decision) scenes.type.step("panel-decision").orElseThrow();
-    Sitting met = scenes.meeting(panel).status().items().get(0).sitting();
-    Sitting chaired =
-        new Sitting(
-            met.body(),
-            met.meeting(),
-            met.item(),
-            met.place(),
-            met.hash(),
-            Optional.of(met.present().get(0).person()),
-            met.present(),
-            met.votes(),
-            met.withdrawn(),
-            met.filled(),
-            met.aside());
-    decide(scenes, "panel-decision", "scr-consideration", Optional.of(chaired));
-    decide(scenes, "service-director-recommendation", "scr-required", Optional.empty());
+
+    scenes.decide("panel-decision", "scr-consideration");
+    scenes.decide("service-director-recommendation", "scr-required");
     CaseView view = scenes.view();
     Offer offer =
-        view.assessment().reviews().get(0).offers().stream()
-            .filter(o -> o.step().equals("chair-decision") && o.act() == Offer.Act.DECIDE)
-            .findFirst()
-            .orElseThrow();
+        offer(view, o -> o.step().equals("chair-decision") && o.act() == Offer.Act.DECIDE);
 
     assertThat(render(view, offer))
         .contains("recommendation: A Serious Case Review is required")
@@ -132,26 +94,9 @@ class StepFormTest {
         .contains("Recommendation recorded: A Serious Case Review is required");
   }
 
-  private static void decide(
-      CasePageFixture scenes, String step, String option, Optional<Sitting> sitting) {
-    List<PathwayQuestion> questions =
-        scenes.type.step(step).orElseThrow().questions().stream()
-            .filter(question -> question.applies(option, scenes.view().assessment().facts()))
-            .toList();
-    scenes.reported(
-        new DecisionEvent.DecisionMade(
-            "review-1",
-            step,
-            option,
-            CasePageFixture.answers(questions, 0, true),
-            sitting,
-            Optional.empty()));
-  }
-
   @Nested
   class To_plan_the_day_of_a_step {
-    private final CasePageFixture scenes =
-        CasePageFixture.all().filter(s -> plan(s).isPresent()).findFirst().orElseThrow();
+    private final CasePageFixture scenes = CasePageFixture.first(s -> plan(s).isPresent());
     private final CaseView view = scenes.view();
     private final Offer plan = plan(scenes).orElseThrow();
 
@@ -228,14 +173,6 @@ class StepFormTest {
   }
 
   @Test
-  void shows_what_is_known_of_the_case_in_its_form() {
-    CasePageFixture scenes = CasePageFixture.rapidReview();
-    CaseView view = scenes.view();
-    String html = TestPageRenderer.html(new FactsForm(view, FormData.empty()).flow().show());
-    assertTrue(html.contains(" checked"), html);
-  }
-
-  @Test
   void offers_the_business_unit_to_do_now_only_what_the_engine_lets_it_do() {
     List<Boolean> offered = new ArrayList<>();
     for (CasePageFixture scenes : CasePageFixture.partnerships().toList()) {
@@ -259,9 +196,7 @@ class StepFormTest {
   private static boolean clerkMayDo(CasePageFixture scenes, Step step) {
     Proposal proposal =
         new Proposal(
-            List.of(
-                new ProgressEvent.StepDone(
-                    "review-1", step.id(), Optional.empty(), Optional.empty(), Map.of())),
+            List.of(stepDone("review-1", step.id())),
             new AtInstant(CasePageFixture.NOW),
             CasePageFixture.NOW,
             new Actor(new PersonId("clerk"), "Business unit"),
@@ -275,10 +210,8 @@ class StepFormTest {
   void has_the_outcome_and_its_questions_on_one_page_and_requires_only_those_that_apply() {
     CaseView view = CasePageFixture.withStep("mk-together", "national-panel-outcome").view();
     Offer offer =
-        view.assessment().reviews().get(0).offers().stream()
-            .filter(each -> each.step().equals("threshold-agreement") && each.act() == Offer.Act.DO)
-            .findFirst()
-            .orElseThrow();
+        offer(
+            view, each -> each.step().equals("threshold-agreement") && each.act() == Offer.Act.DO);
     FormData meeting = TestPageRenderer.formData("option", "strategy-meeting");
     FormData panel = TestPageRenderer.formData("option", "panel");
 
@@ -293,5 +226,12 @@ class StepFormTest {
     assertThat(FlowErrors.of(flow(view, offer, panel), panel))
         .extracting(FieldError::control)
         .containsExactly("answer-panel-members");
+  }
+
+  private static Offer offer(CaseView view, Predicate<Offer> wanted) {
+    return view.assessment().reviews().get(0).offers().stream()
+        .filter(wanted)
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -1,13 +1,10 @@
 package org.candour.web.common.form;
 
+import static org.candour.web.PageEvents.stepDone;
+import static org.candour.web.TestPageRenderer.formData;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
-import java.util.Map;
-import java.util.Optional;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
@@ -20,15 +17,10 @@ class ConcurrentEditNoticeTest {
   private static final ReviewStepKey STEP = new ReviewStepKey("", "told");
 
   private final PathwayCaseFixture done =
-      new PathwayCaseFixture()
-          .does(
-              "manager",
-              new ProgressEvent.StepDone("", "told", Optional.empty(), Optional.empty(), Map.of()));
+      new PathwayCaseFixture().does("manager", stepDone("", "told"));
 
   private static FormData wrote(String text) {
-    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    form.putSingle("answer-how", text);
-    return new FormData(form);
+    return formData("answer-how", text);
   }
 
   @Test

@@ -1,10 +1,9 @@
 package org.candour.web.common.form;
 
+import static org.candour.web.TestPageRenderer.formData;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.ws.rs.core.MultivaluedHashMap;
-import jakarta.ws.rs.core.MultivaluedMap;
 import org.candour.domain.time.EventTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -13,12 +12,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A date in a form")
 class DateInputTest {
   private static DateInput read(String day, String month, String year, String time) {
-    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    form.putSingle("d-day", day);
-    form.putSingle("d-month", month);
-    form.putSingle("d-year", year);
-    form.putSingle("d-time", time);
-    return DateInput.read("d", new FormData(form));
+    return DateInput.read(
+        "d", formData("d-day", day, "d-month", month, "d-year", year, "d-time", time));
   }
 
   private static String formatted(String day, String month, String year, String time) {

@@ -1,12 +1,12 @@
 package org.candour.web.common.form;
 
+import static org.candour.web.PageEvents.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +17,6 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.OnDate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +47,7 @@ class EditedAnswersTest {
   /** Includes seconds, which no page shows, and line breaks as an API client writes them. */
   private static final Map<String, Value> STORED =
       Map.of(
-          "born", day(2019, 3, 4),
+          "born", day("2019-03-04"),
           "aware", new Value.Moment(new AtInstant(Instant.parse("2026-02-27T14:30:12Z"))),
           "story", new Value.Text("One.\nTwo. "),
           "name", new Value.NotKnown(),
@@ -56,10 +55,6 @@ class EditedAnswersTest {
 
   private static Field field(String id, FieldKind kind) {
     return new Field(id, "What is " + id, Optional.empty(), kind, List.of(), false);
-  }
-
-  private static Value day(int year, int month, int day) {
-    return new Value.Moment(new OnDate(LocalDate.of(year, month, day)));
   }
 
   /** Returns the form data that a browser submits for these answers, with these fields changed. */
@@ -98,7 +93,7 @@ class EditedAnswersTest {
   @Test
   void leaves_alone_what_another_person_changed_meanwhile() {
     EditedAnswers older =
-        revision(with("born", day(2017, 3, 4)), submitted(STORED, "fact-died", "yes"));
+        revision(with("born", day("2017-03-04")), submitted(STORED, "fact-died", "yes"));
     assertEquals(Map.of("died", new Value.YesNo(true)), older.changes());
     assertEquals(List.of(), older.conflicts(field -> "Ann"));
     assertEquals("2017", older.forRedisplay().text("fact-born-year"));
@@ -107,7 +102,7 @@ class EditedAnswersTest {
 
   @Test
   void names_who_changed_the_same_answer_first_and_keeps_what_was_typed() {
-    Map<String, Value> now = with("born", day(2017, 3, 4));
+    Map<String, Value> now = with("born", day("2017-03-04"));
     EditedAnswers older = revision(now, submitted(STORED, "fact-born-year", "2018"));
     assertEquals(
         List.of(
@@ -121,12 +116,12 @@ class EditedAnswersTest {
     again.putSingle("shown", older.shown());
     EditedAnswers second = revision(now, new FormData(again));
     assertEquals(List.of(), second.conflicts(field -> "Ann"));
-    assertEquals(Map.of("born", day(2018, 3, 4)), second.changes());
+    assertEquals(Map.of("born", day("2018-03-04")), second.changes());
   }
 
   @Test
   void accepts_an_identical_concurrent_change() {
-    Map<String, Value> now = with("born", day(2018, 3, 4));
+    Map<String, Value> now = with("born", day("2018-03-04"));
     EditedAnswers same = revision(now, submitted(STORED, "fact-born-year", "2018"));
     assertEquals(List.of(), same.conflicts(field -> "Ann"));
     assertEquals(Map.of(), same.changes());

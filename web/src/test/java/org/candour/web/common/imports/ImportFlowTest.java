@@ -1,6 +1,7 @@
 package org.candour.web.common.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -54,8 +55,7 @@ class ImportFlowTest {
 
   private static final ImportPage.Wording WORDING =
       new ImportPage.Wording("", "Import", "", "", "", "Save entries", "/import", "/back");
-  private static final Page LAYOUT =
-      CaseHeader.subpage(CasePageFixture.all().findFirst().orElseThrow().view(), "Import");
+  private static final Page LAYOUT = CaseHeader.subpage(CasePageFixture.any().view(), "Import");
 
   /** The smallest import that gives access. */
   private static final class Members
@@ -253,7 +253,7 @@ class ImportFlowTest {
         new ImportPage(
             WORDING, List.of(new ImportPage.Preview("ours.xlsx", "", "", result, none, none)));
 
-    assertThat(TestPageRenderer.page("imports/import.vm", LAYOUT, page))
+    assertThat(rendered("imports/import.vm", page))
         .contains(
             "name=\"sheet-1\" type=\"checkbox\" value=\"yes\" checked",
             "name=\"sheet-2\" type=\"checkbox\" value=\"yes\">",

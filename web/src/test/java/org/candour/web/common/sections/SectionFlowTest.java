@@ -26,10 +26,7 @@ class SectionFlowTest {
           SectionFlowTest::editor,
           text ->
               new FormPage(
-                  "editor.vm",
-                  CaseHeader.subpage(
-                      CasePageFixture.all().findFirst().orElseThrow().view(), "Report"),
-                  text));
+                  "editor.vm", CaseHeader.subpage(CasePageFixture.any().view(), "Report"), text));
 
   private final List<String> saved = new ArrayList<>();
 

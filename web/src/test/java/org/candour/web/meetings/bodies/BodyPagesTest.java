@@ -1,11 +1,11 @@
 package org.candour.web.meetings.bodies;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.CasePageFixture.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.config.BundledFrameworks;
-import org.candour.config.FrameworkReader;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.body.Actor;
 import org.candour.domain.body.MeetingMode;
@@ -93,8 +92,7 @@ class BodyPagesTest {
   private static final PersonId MANAGER = new PersonId("manager");
   private static final PersonId SCRUTINEER = new PersonId("scrutineer");
 
-  private final Framework framework =
-      new FrameworkReader().read(TEXT.getBytes(StandardCharsets.UTF_8)).framework().orElseThrow();
+  private final Framework framework = policy(TEXT);
   private final List<JournalEntry> journal = new ArrayList<>();
 
   private BodyFile bodyFile() {

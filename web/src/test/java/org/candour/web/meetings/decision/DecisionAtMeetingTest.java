@@ -35,6 +35,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.validation.Proposal;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
@@ -137,7 +138,7 @@ class DecisionAtMeetingTest {
 
   @Test
   void asks_only_the_criteria_and_three_questions_under_kents_current_version() {
-    CasePageFixture current = CasePageFixture.withStep("kent", "agency-summaries").advance();
+    CasePageFixture current = CasePageFixture.rapidReview().advance();
     MeetingView held = current.meeting((Step.Decision) current.type.step("decision").orElseThrow());
 
     DecisionPage.Questions questions =
@@ -298,30 +299,7 @@ class DecisionAtMeetingTest {
 
   private static ItemStanding attendedBy(ItemStanding item, List<Attendee> present) {
     Sitting was = item.sitting();
-    return new ItemStanding(
-        item.item(),
-        item.caseId(),
-        item.review(),
-        item.step(),
-        item.quorum(),
-        item.chair(),
-        item.designatedChair(),
-        item.mayChair(),
-        item.underChair(),
-        new Sitting(
-            was.body(),
-            was.meeting(),
-            was.item(),
-            was.place(),
-            was.hash(),
-            was.chair(),
-            present,
-            was.votes(),
-            was.withdrawn(),
-            was.filled(),
-            was.aside()),
-        item.concluded(),
-        item.invited());
+    return RecordCopy.with(item, "sitting", RecordCopy.with(was, "present", present));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.candour.web.meetings.minutes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.flowOf;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,8 +9,6 @@ import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.domain.time.AtInstant;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,15 +35,7 @@ class MinutesPageTest {
             true,
             List.of());
 
-    String html =
-        TestPageRenderer.html(
-            FormFlow.of(
-                    form ->
-                        new FormPage(
-                            "minutes/minutes.vm",
-                            MinutesPage.layout(view, "Minutes"),
-                            MinutesPage.of(view)))
-                .show());
+    String html = TestPageRenderer.html(flowOf("minutes/minutes.vm", MinutesPage.of(view)).show());
 
     assertThat(html).containsSubsequence("name=\"place\"", "Ask for changes", "value=\"return\"");
     assertThat(html.contains("value=\"confirm\"")).isEqualTo(readInFull);

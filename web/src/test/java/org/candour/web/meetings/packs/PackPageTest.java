@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The page of a pack")
 class PackPageTest {
   private static final Instant MADE = Instant.parse("2026-01-14T09:15:00Z");
-  private static final CaseView CASE = CasePageFixture.all().findFirst().orElseThrow().view();
+  private static final CaseView CASE = CasePageFixture.any().view();
   private static final PackTarget OF = new PackTarget.OfReview(CASE.reference(), "review-1");
 
   private static String page(int pages, Optional<Progress> file, Part... parts) {

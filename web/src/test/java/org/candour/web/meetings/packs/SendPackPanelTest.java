@@ -1,6 +1,7 @@
 package org.candour.web.meetings.packs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.util.List;
 import java.util.Map;
@@ -10,9 +11,7 @@ import org.candour.application.meetings.packs.PackDispatch;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.pathway.Step;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormView;
-import org.candour.web.meetings.MeetingPage;
 import org.junit.jupiter.api.Test;
 
 class SendPackPanelTest {
@@ -46,9 +45,8 @@ class SendPackPanelTest {
                 false));
 
     String page =
-        TestPageRenderer.page(
+        rendered(
             "packs/packs.vm",
-            MeetingPage.subpage(dudley.caller(), meeting, "Pack"),
             new PacksPage(
                 "Panel",
                 "/packs",

@@ -14,6 +14,7 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -24,8 +25,7 @@ import org.junit.jupiter.api.Test;
 class AttendanceFormTest {
   private static final Instant NEXT_WEEK = CasePageFixture.NOW.plus(Duration.ofDays(7));
 
-  private final CasePageFixture kent =
-      CasePageFixture.withStep("kent", "agency-summaries").advance();
+  private final CasePageFixture kent = CasePageFixture.rapidReview().advance();
   private final MeetingView meeting =
       kent.meeting((Step.Decision) kent.type.step("decision").orElseThrow());
   private final String present = meeting.status().present().get(0).person().value();
@@ -142,22 +142,7 @@ class AttendanceFormTest {
   @Test
   void offers_to_withdraw_an_arrival_only_to_those_who_record_attendance() {
     MeetingView asScrutineer =
-        new MeetingView(
-            kent.caller(PrimaryRole.SCRUTINEER),
-            meeting.framework(),
-            meeting.status(),
-            meeting.seats(),
-            meeting.maySit(),
-            meeting.caseItems(),
-            meeting.names(),
-            meeting.history(),
-            meeting.tag(),
-            meeting.agenda(),
-            meeting.closed(),
-            meeting.expected(),
-            meeting.details(),
-            meeting.general(),
-            meeting.permissions());
+        RecordCopy.with(meeting, "caller", kent.caller(PrimaryRole.SCRUTINEER));
 
     assertThat(MeetingPages.html(kent, meeting, CasePageFixture.NOW, FormData.empty()))
         .contains("Withdraw the arrival");

@@ -1,5 +1,7 @@
 package org.candour.web.meetings.sitting;
 
+import static org.candour.web.TestPageRenderer.flowOf;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +15,7 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
-import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.business.ItemPage;
 import org.candour.web.meetings.decision.DecisionForm;
 import org.candour.web.meetings.decision.DecisionPage;
@@ -74,11 +74,10 @@ public final class MeetingPages {
       Optional<DecisionPage> decision,
       Optional<ItemPage> business,
       PackStatus pack) {
-    FormPage page =
-        new FormPage(
+    FormFlow page =
+        flowOf(
             "meetings/meeting.vm",
-            MeetingPage.layout(screen.view().caller(), screen.view()),
             new MeetingPageFactory(screen, pack, "").page(data, "", decision, business));
-    return TestPageRenderer.html(FormFlow.of(form -> page).show(data));
+    return TestPageRenderer.html(page.show(data));
   }
 }

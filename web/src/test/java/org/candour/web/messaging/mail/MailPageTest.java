@@ -1,5 +1,6 @@
 package org.candour.web.messaging.mail;
 
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,15 +16,13 @@ import org.candour.application.messaging.mail.MailView.Unreached;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The page about mail")
 class MailPageTest {
-  private static final CasePageFixture SCENES = CasePageFixture.all().findFirst().orElseThrow();
+  private static final CasePageFixture SCENES = CasePageFixture.any();
   private static final PersonId ANN = new PersonId("ann/1");
 
   private static NotSent notSent(MailFailure failure) {
@@ -40,10 +39,8 @@ class MailPageTest {
   }
 
   private static String html(MailView view, boolean sends) {
-    return TestPageRenderer.page(
-        "mail/mail.vm",
-        Page.of(SCENES.caller(), MenuSection.WORK, "Mail"),
-        MailPage.of(view, SCENES.caller(), sends ? "candour@example.org" : ""));
+    return rendered(
+        "mail/mail.vm", MailPage.of(view, SCENES.caller(), sends ? "candour@example.org" : ""));
   }
 
   @Test

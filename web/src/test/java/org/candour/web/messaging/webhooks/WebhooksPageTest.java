@@ -1,5 +1,6 @@
 package org.candour.web.messaging.webhooks;
 
+import static org.candour.web.TestPageRenderer.flowOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,18 +18,15 @@ import org.candour.domain.journal.ChangeKind;
 import org.candour.proof.ByteString;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The webhooks page")
 class WebhooksPageTest {
-  private static final CasePageFixture SCENES = CasePageFixture.all().findFirst().orElseThrow();
+  private static final CasePageFixture SCENES = CasePageFixture.any();
   private static final WebhookSecret SECRET = new WebhookSecret(ByteString.of(new byte[32]));
 
   private static Undelivered undelivered(String why, boolean again) {
@@ -43,12 +41,9 @@ class WebhooksPageTest {
   }
 
   private static String html(WebhooksView view, boolean sends, List<FieldError> errors) {
-    FormPage page =
-        new FormPage(
-            "webhooks/callbacks.vm",
-            Page.of(SCENES.caller(), MenuSection.WORK, "Integrations"),
-            WebhooksPage.of(view, SCENES.caller(), sends, List.of()));
-    return TestPageRenderer.html(FormFlow.of(form -> page).reject(FormData.empty(), errors));
+    FormFlow page =
+        flowOf("webhooks/callbacks.vm", WebhooksPage.of(view, SCENES.caller(), sends, List.of()));
+    return TestPageRenderer.html(page.reject(FormData.empty(), errors));
   }
 
   @Test

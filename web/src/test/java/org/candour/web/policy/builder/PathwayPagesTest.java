@@ -1,33 +1,24 @@
 package org.candour.web.policy.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.policy.builder.TemplateDraft.draft;
+import static org.candour.web.policy.builder.TemplateDraft.valid;
 
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.candour.application.common.store.policy.DraftRow;
-import org.candour.application.common.store.policy.PolicyText;
-import org.candour.application.common.store.policy.RevisionRow;
-import org.candour.application.policy.DraftView;
-import org.candour.config.BundledFrameworks;
-import org.candour.config.UploadContext;
 import org.candour.config.builder.BuilderForm;
 import org.candour.config.builder.StepPlace;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
-import org.candour.config.form.ParsedDraft;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.CasePageFixture;
 import org.candour.web.Sample;
@@ -36,7 +27,6 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.policy.parts.OpenDraft;
 import org.candour.web.policy.parts.PolicyFormAdapter;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Tag;
@@ -52,44 +42,9 @@ class PathwayPagesTest {
     return Sample.last(CasePageFixture.partnerships());
   }
 
-  private static OpenDraft draft(CasePageFixture scene, UnaryOperator<String> change) {
-    String text =
-        new String(BundledFrameworks.text(scene.framework.partnership()), StandardCharsets.UTF_8);
-    int version = scene.framework.version();
-    DraftView view =
-        new DraftView(
-            new DraftRow("d", "Changes", version, DraftRow.State.OPEN, 2),
-            new PolicyText(change.apply(text), ""),
-            List.of(
-                new RevisionRow(
-                    2, new PersonId("a"), Instant.EPOCH, RevisionRow.Kind.CHANGED, 0, List.of())),
-            Map.of(),
-            version,
-            Optional.empty(),
-            List.of(),
-            List.of());
-    ParsedDraft base = ParsedDraft.of(text, UploadContext.unknown());
-    return new OpenDraft(
-        scene.caller(),
-        view,
-        view.policy().text().equals(text)
-            ? base
-            : ParsedDraft.of(view.policy().text(), UploadContext.unknown()),
-        base);
-  }
-
   /** Renders a page, and asserts that ids are unique and that labels and fragment links resolve. */
   private static Document render(OpenDraft draft, String template, Object view) {
     return valid(TestPageRenderer.page("policy/builder/" + template, draft.page("Title"), view));
-  }
-
-  private static Document valid(String html) {
-    Document page = Jsoup.parse(html);
-    List<String> ids = page.select("[id]").eachAttr("id");
-    assertThat(ids).doesNotHaveDuplicates().containsAll(page.select("label").eachAttr("for"));
-    page.select("main a[href^=#]")
-        .forEach(link -> assertThat(ids).contains(link.attr("href").substring(1)));
-    return page;
   }
 
   private static Document pathway(OpenDraft draft, ReviewType review) {

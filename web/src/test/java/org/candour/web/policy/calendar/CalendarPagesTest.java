@@ -1,6 +1,7 @@
 package org.candour.web.policy.calendar;
 
 import static org.candour.web.TestPageRenderer.formData;
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,18 +14,12 @@ import java.util.Optional;
 import org.candour.application.policy.calendar.ClosureImpact;
 import org.candour.application.policy.calendar.ClosureView;
 import org.candour.config.calendar.BankHolidays;
-import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
 import org.candour.domain.journal.CalendarEvent.DaysOpened;
-import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalSubject;
-import org.candour.domain.journal.Verdict;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.calendar.Closure;
@@ -32,6 +27,7 @@ import org.candour.engine.calendar.Closures;
 import org.candour.engine.calendar.DeadlineOrderConflict;
 import org.candour.engine.calendar.MovedDate;
 import org.candour.web.CasePageFixture;
+import org.candour.web.PageEvents;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.FormPage;
@@ -46,7 +42,7 @@ class CalendarPagesTest {
   private static final String WHY = "Training <b>";
 
   private static CasePageFixture scenes() {
-    return CasePageFixture.all().findFirst().orElseThrow();
+    return CasePageFixture.any();
   }
 
   /**
@@ -68,21 +64,7 @@ class CalendarPagesTest {
   }
 
   private static void add(List<JournalEntry> journal, JournalEvent event, boolean counts) {
-    EntryMetadata metadata =
-        new EntryMetadata(
-            new AtInstant(CasePageFixture.NOW),
-            CasePageFixture.NOW,
-            new Actor(ANN, "Manager"),
-            EntryBasis.ACT,
-            1,
-            1);
-    journal.add(
-        new JournalEntry(
-            JournalSubject.ofPartnership("p"),
-            journal.size() + 1L,
-            metadata,
-            event,
-            new Verdict(counts, List.of(), Map.of())));
+    PageEvents.append(journal, ANN, 1, event, counts);
   }
 
   private static ClosureView view(PersonId person, boolean manages) {
@@ -97,10 +79,7 @@ class CalendarPagesTest {
   }
 
   private static String list(boolean manages) {
-    return TestPageRenderer.page(
-        "calendar/calendar.vm",
-        CalendarUrls.page(scenes().caller(), CalendarUrls.TITLE),
-        CalendarPage.of(view(ANN, manages), scenes().caller()));
+    return rendered("calendar/calendar.vm", CalendarPage.of(view(ANN, manages), scenes().caller()));
   }
 
   @Test
@@ -156,7 +135,7 @@ class CalendarPagesTest {
     String html =
         TestPageRenderer.submitted(
             CloseDaysController.flow(scenes.caller()).preview(data -> preview),
-            formData("from-day", "5", "from-month", "6", "from-year", "2026", "name", WHY));
+            formData("name", WHY).with("from", LocalDate.of(2026, 6, 5)));
     assertTrue(html.contains("href=\"/m\">The panel, 5 June"), html);
     assertTrue(html.contains("Nothing has changed yet."), html);
     boolean moves = !impact(scenes, false, true).moved().isEmpty();
@@ -180,9 +159,8 @@ class CalendarPagesTest {
   private static String closurePage(long sequence, PersonId person) {
     ClosureView view = view(person, true);
     Closure closure = view.at(sequence).orElseThrow();
-    return TestPageRenderer.page(
+    return rendered(
         "calendar/closure.vm",
-        CalendarUrls.below(scenes().caller(), "One"),
         ClosurePage.of(
             closure, view, impact(scenes(), closure.counts(), false), scenes().caller()));
   }

@@ -1,5 +1,7 @@
 package org.candour.web.policy.casemigration;
 
+import static org.candour.web.TestPageRenderer.flowOf;
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,11 +16,9 @@ import org.candour.application.policy.casemigration.DryRunView;
 import org.candour.engine.dryrun.CaseDifference;
 import org.candour.proof.ByteString;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("The page for migrating open cases to a version")
 class CaseMigrationPageTest {
-  private static final CasePageFixture SCENES = CasePageFixture.all().findFirst().orElseThrow();
+  private static final CasePageFixture SCENES = CasePageFixture.any();
 
   private static String page(
       boolean runs,
@@ -36,13 +36,8 @@ class CaseMigrationPageTest {
     CaseMigrationPage.PageContext asked =
         new CaseMigrationPage.PageContext(3, "/p/kent", runs, runs, unavailableReason, 1);
 
-    FormPage page =
-        new FormPage(
-            "casemigration/moves.vm",
-            Page.of(SCENES.caller(), MenuSection.POLICY, "Version 3 and live cases"),
-            CaseMigrationPage.of(asked, trial, move));
-    return TestPageRenderer.html(
-        FormFlow.of(form -> page).show(TestPageRenderer.formData("cases", "T-2")));
+    FormFlow page = flowOf("casemigration/moves.vm", CaseMigrationPage.of(asked, trial, move));
+    return TestPageRenderer.html(page.show(TestPageRenderer.formData("cases", "T-2")));
   }
 
   private static DryRunView.ChangeView change(CaseDifference.Kind kind, int cases) {
@@ -122,17 +117,7 @@ class CaseMigrationPageTest {
     LocalDate day = LocalDate.of(2026, 6, 10);
     DryRunView.Unnamed others =
         new DryRunView.Unnamed(3, Optional.of(day), Optional.of(day.plusDays(1)));
-    DryRunView.ChangeView all =
-        new DryRunView.ChangeView(
-            changeView.kind(),
-            changeView.review(),
-            changeView.step(),
-            changeView.rule(),
-            changeView.responsibleParty(),
-            changeView.by(),
-            changeView.overdue(),
-            changeView.cases(),
-            List.of(others));
+    DryRunView.ChangeView all = RecordCopy.with(changeView, "unnamed", List.of(others));
     DryRunView found = trial(TrialRow.State.DONE, all);
     String html = page(false, "", Optional.of(found), Optional.empty());
     assertTrue(html.contains("4 cases: “Return"), html);
@@ -153,9 +138,8 @@ class CaseMigrationPageTest {
   }
 
   private static String draft(boolean valid, DryRunPage trial) {
-    return TestPageRenderer.page(
+    return rendered(
         "casemigration/draft.vm",
-        Page.of(SCENES.caller(), MenuSection.POLICY, "Effect of the draft on live cases"),
         new DraftDryRunController.DraftDryRunPage(
             "Quorum", "/p/kent/policy/draft", true, true, valid, trial));
   }

@@ -1,6 +1,8 @@
 package org.candour.web.policy.drafts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.flowOf;
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,26 +39,20 @@ import org.candour.config.review.ChangeLine;
 import org.candour.config.review.Departure;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.WordingMismatch;
-import org.candour.domain.body.Actor;
-import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.PolicyEvent.PolicySent;
-import org.candour.domain.journal.Verdict;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.ProposedVersion;
 import org.candour.proof.ByteString;
 import org.candour.web.CasePageFixture;
+import org.candour.web.PageEvents;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Link;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.policy.ChangeSummary;
 import org.candour.web.policy.DraftRevisionToken;
 import org.candour.web.policy.parts.DraftReviewForm;
@@ -84,7 +81,7 @@ class DraftPagesTest {
   private static final TemplateView TEMPLATE =
       new TemplateView("children", "The core", "For anybody.", true, () -> new PolicyText("", ""));
 
-  private static final CasePageFixture SCENE = CasePageFixture.all().findFirst().orElseThrow();
+  private static final CasePageFixture SCENE = CasePageFixture.any();
 
   private static Caller caller() {
     return SCENE.caller();
@@ -115,14 +112,9 @@ class DraftPagesTest {
 
   private static VersionView version(Status status, boolean approves) {
     PolicySent sent = new PolicySent(3, LocalDate.of(2026, 2, 1), "00ff", Set.of(ANN));
-    JournalEntry entry =
-        new JournalEntry(
-            JournalSubject.ofPartnership("p"),
-            1,
-            new EntryMetadata(
-                new AtInstant(NOW), NOW, new Actor(ANN, "Manager"), EntryBasis.ACT, 2, 1),
-            sent,
-            new Verdict(true, List.of(), Map.of()));
+    List<JournalEntry> journal = new ArrayList<>();
+    PageEvents.append(journal, ANN, 2, sent, true);
+    JournalEntry entry = journal.get(0);
     return new VersionView(
         3,
         status,
@@ -170,14 +162,12 @@ class DraftPagesTest {
   }
 
   private static String page(String template, Object view, List<FieldError> errors) {
-    FormPage page =
-        new FormPage("policy/drafts/" + template, PolicyUrls.page(caller(), "Title"), view);
-    return TestPageRenderer.html(FormFlow.of(form -> page).reject(FormData.empty(), errors));
+    FormFlow page = flowOf("policy/drafts/" + template, view);
+    return TestPageRenderer.html(page.reject(FormData.empty(), errors));
   }
 
   private static String page(String template, Object view) {
-    return TestPageRenderer.page(
-        "policy/drafts/" + template, PolicyUrls.page(caller(), "Title"), view);
+    return rendered("policy/drafts/" + template, view);
   }
 
   @Test

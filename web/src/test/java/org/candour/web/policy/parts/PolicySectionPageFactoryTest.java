@@ -1,35 +1,23 @@
 package org.candour.web.policy.parts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.policy.builder.TemplateDraft.draft;
+import static org.candour.web.policy.builder.TemplateDraft.valid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.application.common.store.policy.DraftRow;
-import org.candour.application.common.store.policy.PolicyText;
-import org.candour.application.common.store.policy.RevisionRow;
-import org.candour.application.policy.DraftView;
-import org.candour.config.BundledFrameworks;
-import org.candour.config.UploadContext;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
-import org.candour.config.form.ParsedDraft;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
 import org.candour.config.tree.PolicyPath;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
@@ -40,8 +28,6 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The policy editor")
 class PolicySectionPageFactoryTest {
-  private static final Pattern ID = Pattern.compile(" id=\"([^\"]+)\"");
-  private static final Pattern FOR = Pattern.compile(" for=\"([^\"]+)\"");
 
   static Stream<OpenDraft> drafts() {
     return CasePageFixture.partnerships().map(PolicySectionPageFactoryTest::unchanged);
@@ -54,27 +40,6 @@ class PolicySectionPageFactoryTest {
   private static String withError(String text) {
     return text.replaceFirst("within: (\\d+) working days", "within: 9$1 working days")
         .replaceFirst("who: ([a-z-]+)\n", "who: nobody-known\n");
-  }
-
-  private static OpenDraft draft(CasePageFixture scene, UnaryOperator<String> change) {
-    String text =
-        new String(BundledFrameworks.text(scene.framework.partnership()), StandardCharsets.UTF_8);
-    ParsedDraft base = ParsedDraft.of(text, UploadContext.unknown());
-    String changed = change.apply(text);
-    DraftView view =
-        new DraftView(
-            new DraftRow("d", "Changes", scene.framework.version(), DraftRow.State.OPEN, 2),
-            new PolicyText(changed, ""),
-            List.of(
-                new RevisionRow(
-                    1, new PersonId("a"), Instant.EPOCH, RevisionRow.Kind.BEGUN, 0, List.of())),
-            Map.of(),
-            scene.framework.version(),
-            Optional.empty(),
-            List.of(),
-            List.of());
-    return new OpenDraft(
-        scene.caller(), view, ParsedDraft.of(changed, UploadContext.unknown()), base);
   }
 
   @Test
@@ -191,36 +156,16 @@ class PolicySectionPageFactoryTest {
         PolicyFormAdapter.initialFormData(
             request.editForm(draft.read().text().orElseThrow()).currentValues());
     return valid(
-        "part.vm",
-        TestPageRenderer.html(PolicySectionController.flow(draft, request, 2).show(values)));
+            TestPageRenderer.html(PolicySectionController.flow(draft, request, 2).show(values)))
+        .outerHtml();
   }
 
   /**
    * Renders the page, asserting that its ids are unique and that every label refers to one of them.
    */
   private static String renderValid(OpenDraft draft, String template, Object view) {
-    return valid(
-        template, TestPageRenderer.page("policy/parts/" + template, draft.page("T"), view));
-  }
-
-  private static String valid(String template, String html) {
-    List<String> ids = all(ID, html);
-    assertEquals(
-        new HashSet<>(ids).size(), ids.size(), () -> template + " twice: " + duplicate(ids));
-    all(FOR, html).forEach(id -> assertTrue(ids.contains(id), () -> template + " no " + id));
+    String html = TestPageRenderer.page("policy/parts/" + template, draft.page("T"), view);
+    valid(html);
     return html;
-  }
-
-  private static Optional<String> duplicate(List<String> ids) {
-    Set<String> seen = new HashSet<>();
-    return ids.stream().filter(id -> !seen.add(id)).findFirst();
-  }
-
-  private static List<String> all(Pattern what, String html) {
-    List<String> all = new ArrayList<>();
-    for (Matcher m = what.matcher(html); m.find(); ) {
-      all.add(m.group(1));
-    }
-    return all;
   }
 }

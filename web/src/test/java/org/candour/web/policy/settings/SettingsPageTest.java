@@ -17,8 +17,7 @@ class SettingsPageTest {
     "MEMBER, people policy calendar"
   })
   void lists_only_what_the_user_can_open(PrimaryRole role, String pages) {
-    assertThat(
-            SettingsPage.of(CasePageFixture.all().findFirst().orElseThrow().caller(role)).options())
+    assertThat(SettingsPage.of(CasePageFixture.any().caller(role)).options())
         .extracting(option -> option.href().replaceFirst(".*/", ""))
         .containsExactly(pages.split(" "));
   }

@@ -1,25 +1,21 @@
 package org.candour.web.policy.tasks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.CasePageFixture.policy;
+import static org.candour.web.CasePageFixture.templateText;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.application.policy.SetupTaskState;
-import org.candour.config.FrameworkReader;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.prose.PlainPolicy;
-import org.candour.config.published.YamlPolicyTexts;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
@@ -31,11 +27,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("What a new policy leaves to its partnership")
 class OpenQuestionsTest {
-  private static final Framework TEMPLATE =
-      new FrameworkReader()
-          .read(TemplateCatalogue.current("children").text().getBytes(StandardCharsets.UTF_8))
-          .framework()
-          .orElseThrow();
+  private static final Framework TEMPLATE = policy(TemplateCatalogue.current("children").text());
   private static final PlainPolicy POLICY = PlainPolicy.of(TEMPLATE);
 
   @Test
@@ -76,21 +68,9 @@ class OpenQuestionsTest {
   @Test
   void a_part_is_completed_when_it_is_changed_or_needs_no_change() {
     Framework renamed =
-        new FrameworkReader()
-            .read(
-                new YamlPolicyTexts()
-                    .begun(
-                        "children",
-                        new TemplateParameters(
-                            new PartnershipId("north"),
-                            "North",
-                            "england-and-wales",
-                            LocalDate.of(2026, 1, 1)))
-                    .utf8()
-                    .replace("\nposts:\n", "\nposts:\n  zed: { name: Detective }\n")
-                    .getBytes(StandardCharsets.UTF_8))
-            .framework()
-            .orElseThrow();
+        policy(
+            templateText("children")
+                .replace("\nposts:\n", "\nposts:\n  zed: { name: Detective }\n"));
 
     assertEquals(
         List.of(Status.TO_DO, Status.COMPLETED, Status.COMPLETED, Status.TO_DO),

@@ -1,5 +1,6 @@
 package org.candour.web.records.audittrail;
 
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,23 +10,17 @@ import org.candour.application.common.lists.ListRows;
 import org.candour.application.records.audittrail.RefusedCommandView;
 import org.candour.domain.rule.Rule;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The refusal log page")
 class RefusalsPageTest {
-  private static final CasePageFixture SCENES = CasePageFixture.all().findFirst().orElseThrow();
+  private static final CasePageFixture SCENES = CasePageFixture.any();
   private static final Rule RULE = SCENES.framework.rules().values().iterator().next();
 
   private static String page(RefusedCommandView... all) {
     ListRows.Page<RefusedCommandView> page = new ListRows.Page<>(List.of(all), 1, 25, 30);
-    return TestPageRenderer.page(
-        "audittrail/refusals.vm",
-        Page.of(SCENES.caller(), MenuSection.SCRUTINY, "What was refused"),
-        RefusalsPage.of(page, SCENES.caller()));
+    return rendered("audittrail/refusals.vm", RefusalsPage.of(page, SCENES.caller()));
   }
 
   private static RefusedCommandView refused(

@@ -15,7 +15,6 @@ import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -39,9 +38,7 @@ class StoredDataFormTest {
   private static List<String> offered(@Nullable String entry) {
     StoredDataForm form =
         new StoredDataForm(
-            null,
-            CasePageFixture.all().findFirst().orElseThrow().caller(),
-            new ErasureScope.Meeting("board", "m1"));
+            null, CasePageFixture.any().caller(), new ErasureScope.Meeting("board", "m1"));
     String html = TestPageRenderer.html(form.show(STORED, entry));
     return Pattern.compile("name=\"items\"[^>]* value=\"([^\"]*)\"")
         .matcher(html)
@@ -86,15 +83,11 @@ class StoredDataFormTest {
             "/",
             stored.select(Set.of(subject.id())).items(),
             ImpactSummary.NONE);
-    Page layout =
-        Page.of(
-            CasePageFixture.all().findFirst().orElseThrow().caller(),
-            MenuSection.SETTINGS,
-            "Erase");
+    Page layout = Page.of(CasePageFixture.any().caller(), MenuSection.SETTINGS, "Erase");
 
     assertThat(
             TestPageRenderer.html(
-                FormFlow.of(form -> new FormPage("erasure/stored-check.vm", layout, view)).show()))
+                FormFlow.of("erasure/stored-check.vm", layout, form -> view).show()))
         .contains("Everything about Oscar", "value=\"name\"")
         .doesNotContain("value=\"subject.relative-1\"", "value=\"other\"");
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RetentionListPageTest {
   @Test
   void links_to_the_form_that_sets_a_retention_period() {
-    CasePageFixture scene = CasePageFixture.all().findFirst().orElseThrow();
+    CasePageFixture scene = CasePageFixture.any();
     Page page = Page.of(scene.caller(), MenuSection.CASES, RetentionListPage.TITLE);
     RetentionListPage view =
         new RetentionListPage(false, List.of(), false, List.of(), "", 0, "", "");

@@ -1,6 +1,7 @@
 package org.candour.web.records.subjectaccess;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.util.List;
 import java.util.Optional;
@@ -9,20 +10,12 @@ import org.candour.application.records.subjectaccess.BundlePreview;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
-import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The pages of a subject access request")
 class SubjectAccessPagesTest {
-  private static final Page LAYOUT =
-      Page.of(
-          CasePageFixture.all().findFirst().orElseThrow().caller(),
-          MenuSection.SETTINGS,
-          "Subject access");
   private static final SubjectAccessForm REQUEST =
       new SubjectAccessForm(TestPageRenderer.formData("names", "Ann Reed"));
 
@@ -35,9 +28,7 @@ class SubjectAccessPagesTest {
         new SubjectAccessResults(
             new ListRows.Page<>(List.of(result), 1, 25, 1), List.of(), List.of(), List.of());
 
-    assertThat(
-            TestPageRenderer.page(
-                "subjectaccess/results.vm", LAYOUT, ResultsPage.of("/p/x", REQUEST, results)))
+    assertThat(rendered("subjectaccess/results.vm", ResultsPage.of("/p/x", REQUEST, results)))
         .contains(
             "id=\"result-1-whole\" name=\"include:" + result.id().text(),
             "value=\"whole\" checked",
@@ -63,14 +54,10 @@ class SubjectAccessPagesTest {
             List.of(
                 new BundlePreview.LeftOut("case:T-1/relative-2", "T-1", "Details of Cy <Reed>")));
 
-    assertThat(
-            TestPageRenderer.page(
-                "subjectaccess/choose.vm", LAYOUT, ChoicesPage.of("/p/x", REQUEST, preview)))
+    assertThat(rendered("subjectaccess/choose.vm", ChoicesPage.of("/p/x", REQUEST, preview)))
         .contains("name=\"requester:case:T-1\"", "Bo &lt;Reed&gt;")
         .doesNotContain(" checked");
-    assertThat(
-            TestPageRenderer.page(
-                "subjectaccess/download.vm", LAYOUT, DownloadPage.of("/p/x", REQUEST, preview)))
+    assertThat(rendered("subjectaccess/download.vm", DownloadPage.of("/p/x", REQUEST, preview)))
         .contains(
             "name=\"disclose:case:T-1/relative-2\"",
             "Cy &lt;Reed&gt;",
@@ -106,9 +93,7 @@ class SubjectAccessPagesTest {
             List.of(),
             List.of());
 
-    assertThat(
-            TestPageRenderer.page(
-                "subjectaccess/choose.vm", LAYOUT, ChoicesPage.of("/p/x", REQUEST, preview)))
+    assertThat(rendered("subjectaccess/choose.vm", ChoicesPage.of("/p/x", REQUEST, preview)))
         .contains(
             "id=\"omit-1\" name=\"omit\"",
             "T-1, 1 MB",

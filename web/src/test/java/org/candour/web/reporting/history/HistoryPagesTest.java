@@ -1,13 +1,14 @@
 package org.candour.web.reporting.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.records.copies.Copy;
@@ -18,7 +19,6 @@ import org.candour.domain.learning.Themes;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -26,13 +26,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The pages of imported history")
 class HistoryPagesTest {
   private static final LocalDate DAY = LocalDate.of(2024, 1, 15);
-  private static final Caller UNIT = caller(true);
-
-  private static Caller caller(boolean businessUnit) {
-    Caller any = CasePageFixture.all().findFirst().orElseThrow().view().caller();
-    return new Caller(
-        any.user(), "Sam", List.of(), Set.of(), businessUnit, !businessUnit, any.framework());
-  }
+  private static final Caller UNIT = CasePageFixture.any().caller();
 
   private static PastReviewView view() {
     Optional<LocalDate> none = Optional.empty();
@@ -104,8 +98,7 @@ class HistoryPagesTest {
   }
 
   private static String render(String template, Object page) {
-    return TestPageRenderer.page(
-        "history/" + template + ".vm", HistoryListPage.subpage(UNIT, "History"), page);
+    return rendered("history/" + template + ".vm", page);
   }
 
   @Test
@@ -121,7 +114,10 @@ class HistoryPagesTest {
             "removal?pastItem=a",
             "Continue as a case",
             "?from=p");
-    assertThat(render("review", PastReviewPage.of(caller(false), view())))
+    assertThat(
+            render(
+                "review",
+                PastReviewPage.of(CasePageFixture.any().caller(PrimaryRole.SCRUTINEER), view())))
         .contains("Brief staff.")
         .doesNotContain("removal", "under-way");
   }

@@ -1,6 +1,7 @@
 package org.candour.web.reviews.actions;
 
 import static org.candour.web.TestPageRenderer.formData;
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,9 +43,6 @@ import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.pathway.Step;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -56,10 +54,7 @@ class ActionPagesTest {
 
   /** Finds a case whose review has a notifying duty directly after a step. */
   private static CasePageFixture scenes() {
-    return CasePageFixture.all()
-        .filter(casePageFixture -> from(casePageFixture).isPresent())
-        .findFirst()
-        .orElseThrow();
+    return CasePageFixture.first(casePageFixture -> from(casePageFixture).isPresent());
   }
 
   private static Optional<String> from(CasePageFixture scenes) {
@@ -123,9 +118,8 @@ class ActionPagesTest {
   void show_each_recommendation_above_its_actions_and_who_is_told_by_the_policy() {
     CaseView view = planned(true);
     String html =
-        TestPageRenderer.page(
+        rendered(
             "actions/plan.vm",
-            CaseHeader.subpage(view, "Actions"),
             ActionPlanPage.of(
                 view, List.of(action(view)), Optional.empty(), Optional.empty(), TODAY));
     assertTrue(html.contains("Tell &lt;each other&gt; sooner."), html);
@@ -139,17 +133,13 @@ class ActionPagesTest {
   @Test
   void let_an_owner_report_and_the_business_unit_accept() {
     CaseView open = planned(false);
-    Page frame = Page.of(open.caller(), MenuSection.ACTIONS, "Action 1");
-    String html =
-        TestPageRenderer.page(
-            "actions/action.vm", frame, ActionPage.of(action(open), List.of(), TODAY));
+    String html = rendered("actions/action.vm", ActionPage.of(action(open), List.of(), TODAY));
     assertTrue(html.contains(">Progress<"), html);
     assertTrue(html.contains("Due in 14 days"), html);
     assertTrue(html.contains("Figures.xlsx"), html);
     assertFalse(html.contains("Sign off this action"), html);
     String done =
-        TestPageRenderer.page(
-            "actions/action.vm", frame, ActionPage.of(action(planned(true)), List.of(), TODAY));
+        rendered("actions/action.vm", ActionPage.of(action(planned(true)), List.of(), TODAY));
     assertFalse(done.contains(">Progress<"), done);
     assertTrue(done.contains("Sign off this action"), done);
   }
@@ -190,19 +180,16 @@ class ActionPagesTest {
     CaseView view = planned(true);
     ImportedAction imported = imported(view.caller(), "");
     List<ListedAction> rows = List.of(imported, action(view));
-    Page frame = Page.of(view.caller(), MenuSection.ACTIONS, "Actions");
 
     String plan =
-        TestPageRenderer.page(
+        rendered(
             "actions/plan.vm",
-            frame,
             ActionPlanPage.of(
                 view, List.of(), Optional.of(imported.review()), Optional.empty(), TODAY));
     assertTrue(plan.contains("Both councils, no due date"), plan);
     String list =
-        TestPageRenderer.page(
+        rendered(
             "actions/actions.vm",
-            frame,
             ActionsPage.of(
                 ListRows.Page.of(rows, 1, 50),
                 view.caller(),
@@ -225,9 +212,8 @@ class ActionPagesTest {
     CaseView view = planned(true);
     ActionSearchCriteria criteria = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
     String list =
-        TestPageRenderer.page(
+        rendered(
             "actions/actions.vm",
-            Page.of(view.caller(), MenuSection.ACTIONS, "Actions"),
             ActionsPage.of(
                 new ListRows.Page<>(List.of(action(view)), 1, 50, 1),
                 view.caller(),
@@ -271,22 +257,17 @@ class ActionPagesTest {
   void take_several_actions_at_once_and_say_what_is_missing_of_each() {
     FormData formData =
         formData(
-            "from",
-            "review-1",
-            "recommends",
-            "Tell each other.",
-            "what-1",
-            "Ring them.",
-            "owner-1",
-            "police/mo",
-            "by-1-day",
-            "30",
-            "by-1-month",
-            "3",
-            "by-1-year",
-            "2026",
-            "what-2",
-            "Write it down.");
+                "from",
+                "review-1",
+                "recommends",
+                "Tell each other.",
+                "what-1",
+                "Ring them.",
+                "owner-1",
+                "police/mo",
+                "what-2",
+                "Write it down.")
+            .with("by-1", LocalDate.of(2026, 3, 30));
     ActionCommand.AgreeActions command = AddActionsForm.command(formData.with("what-2", ""));
     assertEquals("review-1", command.review());
     assertEquals("police", command.actions().get(0).agency());

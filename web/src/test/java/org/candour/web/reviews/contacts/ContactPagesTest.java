@@ -1,7 +1,9 @@
 package org.candour.web.reviews.contacts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.PageEvents.relativeAdded;
 import static org.candour.web.TestPageRenderer.formData;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -12,36 +14,27 @@ import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.Contact;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.FormFlow;
 import org.junit.jupiter.api.Test;
 
 class ContactPagesTest {
 
-  private static JournalEvent relative(int number, String name) {
-    return new FamilyEvent.RelativeAdded(
-        "relative-" + number, Map.of("name", new Value.Text(name)));
-  }
-
   private static ContactsView view(CasePageFixture fixture) {
     return ContactsView.of(fixture.view(), fixture.caseFile(), List.of());
-  }
-
-  private static String render(String template, ContactsView view, Object page) {
-    return TestPageRenderer.page(
-        template, CaseHeader.subpage(view.caseView(), "Family contact"), page);
   }
 
   /** Two of three relatives have been told, ahead of the decision. */
   private static CasePageFixture twoOfThreeTold() {
     CasePageFixture fixture =
         CasePageFixture.withStep("kent", "family-told")
-            .with(relative(1, "Ann <Reed>"), relative(2, "Bo Reed"), relative(3, "Cy Reed"));
+            .with(
+                relativeAdded("relative-1", "Ann <Reed>"),
+                relativeAdded("relative-2", "Bo Reed"),
+                relativeAdded("relative-3", "Cy Reed"));
     for (String member : List.of("relative-1", "relative-2")) {
       fixture.reported(
           new ContactEvent.ContactMade(
@@ -57,10 +50,8 @@ class ContactPagesTest {
             fixture -> {
               ContactsView view = view(fixture.advance());
               assertThat(
-                      render(
-                          "contacts/contacts.vm",
-                          view,
-                          ContactsPage.of(view, List.of("T-2026-0002"))))
+                      rendered(
+                          "contacts/contacts.vm", ContactsPage.of(view, List.of("T-2026-0002"))))
                   .contains("This family also appears in", "No one has been named")
                   .doesNotContain("Cannot start yet");
             });
@@ -84,7 +75,7 @@ class ContactPagesTest {
             List.of(new ContactsView.StepProgress(step.review(), open, step.progress())),
             List.of());
 
-    assertThat(render("contacts/contacts.vm", view, ContactsPage.of(view, List.of())))
+    assertThat(rendered("contacts/contacts.vm", ContactsPage.of(view, List.of())))
         .contains(
             "Contact is owed to 1 person.",
             "Still owed to Cy Reed.",
@@ -108,8 +99,7 @@ class ContactPagesTest {
                         Map.of("promise", new Value.Text("Send the terms.")))));
 
     assertThat(
-            render(
-                "contacts/contact.vm", view, ContactPage.of(view, view.contacts().people().get(0))))
+            rendered("contacts/contact.vm", ContactPage.of(view, view.contacts().people().get(0))))
         .containsSubsequence(
             "Never leave a message.",
             "Declined, 16 March 2026",
@@ -156,7 +146,7 @@ class ContactPagesTest {
     fixture.referredWith(
         Map.of("child-name", new Value.Text("Evie Reed"), "died", new Value.YesNo(false)));
     ContactsView listed = view(fixture);
-    assertThat(render("contacts/contacts.vm", listed, ContactsPage.of(listed, List.of())))
+    assertThat(rendered("contacts/contacts.vm", ContactsPage.of(listed, List.of())))
         .contains("Evie Reed", "people/subject/details");
     assertThat(listed.steps()).allMatch(step -> step.progress().outstanding().isEmpty());
 
@@ -193,7 +183,7 @@ class ContactPagesTest {
     ContactsView view = view(fixture);
     Contact father = view.contacts().person("relative-1").orElseThrow();
 
-    assertThat(render("contacts/contact.vm", view, ContactPage.of(view, father)))
+    assertThat(rendered("contacts/contact.vm", ContactPage.of(view, father)))
         .contains("Whose relative is Ann", "/family/members/relative-1");
 
     fixture.with(

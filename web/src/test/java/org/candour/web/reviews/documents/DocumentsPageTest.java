@@ -1,6 +1,7 @@
 package org.candour.web.reviews.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.access.PaperStatus;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.reviews.reports.ReportSummary;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -29,8 +28,7 @@ class DocumentsPageTest {
     FilesView files =
         new FilesView(
             view.caller(), Optional.of(view), Optional.empty(), List.of(), 1024, true, Set.of());
-    return TestPageRenderer.page(
-        "documents/documents.vm", CaseHeader.subpage(view, "Documents"), DocumentsPage.of(files));
+    return rendered("documents/documents.vm", DocumentsPage.of(files));
   }
 
   @ParameterizedTest
@@ -52,13 +50,10 @@ class DocumentsPageTest {
   @Test
   void names_a_restricted_paper_and_its_readers_without_linking_to_it() {
     CasePageFixture scene =
-        CasePageFixture.all()
-            .filter(
-                each ->
-                    each.seenFrom("no-such-seat").papers().stream()
-                        .anyMatch(paper -> !paper.against().isEmpty() && !paper.seenBy().isEmpty()))
-            .findFirst()
-            .orElseThrow();
+        CasePageFixture.first(
+            each ->
+                each.seenFrom("no-such-seat").papers().stream()
+                    .anyMatch(paper -> !paper.against().isEmpty() && !paper.seenBy().isEmpty()));
     CaseView outsiders = scene.seenFrom("no-such-seat");
     PaperStatus paper =
         outsiders.papers().stream()

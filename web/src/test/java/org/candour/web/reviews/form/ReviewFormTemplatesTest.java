@@ -1,6 +1,7 @@
 package org.candour.web.reviews.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,6 @@ import org.candour.domain.form.Option;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.FormFrame;
@@ -19,14 +19,10 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The forms of a review's later stages")
 class ReviewFormTemplatesTest {
-  private static final CaseView CASE = CasePageFixture.all().findFirst().orElseThrow().view();
+  private static final CaseView CASE = CasePageFixture.any().view();
   private static final FormFrame FRAME = new FormFrame("Case", "Heading", "/action", "/back");
   private static final List<Option> OPTIONS =
       List.of(new Option("a", "Ann"), new Option("b", "Bo"));
-
-  private static String render(String template, Object view) {
-    return TestPageRenderer.page(template, CaseHeader.subpage(CASE, "Form"), view);
-  }
 
   @Test
   void each_unanswered_comment_has_its_own_controls() {
@@ -50,7 +46,7 @@ class ReviewFormTemplatesTest {
             List.of(comment),
             List.of());
 
-    assertThat(render("documents/document.vm", page))
+    assertThat(rendered("documents/document.vm", page))
         .containsSubsequence(
             "Your answer",
             " on Pages 1 &amp; 2",
@@ -65,9 +61,9 @@ class ReviewFormTemplatesTest {
     Map<String, Object> view =
         Map.of("frame", FRAME, "description", "Ring", "measure", "Ten calls", "results", OPTIONS);
 
-    assertThat(render("actions/book.vm", view))
+    assertThat(rendered("actions/book.vm", view))
         .contains(ActionPlanEvent.ImpactCheckBooked.METHOD, "Measure of success: Ten calls");
-    assertThat(render("actions/check.vm", view))
+    assertThat(rendered("actions/check.vm", view))
         .contains(ActionPlanEvent.ImpactChecked.EVIDENCE, "next-day");
   }
 
@@ -90,13 +86,13 @@ class ReviewFormTemplatesTest {
             "onlyBy",
             "the chair");
 
-    assertThat(render("commission/appoint.vm", view))
+    assertThat(rendered("commission/appoint.vm", view))
         .contains("Independent? No", "answer-reason", "Only the chair can do this.");
   }
 
   @Test
   void a_reply_shows_the_request() {
-    assertThat(render("commission/reply.vm", Map.of("frame", FRAME, "request", "Any news?")))
+    assertThat(rendered("commission/reply.vm", Map.of("frame", FRAME, "request", "Any news?")))
         .contains("Any news?", "answer-" + CommissionEvent.MESSAGE);
   }
 }

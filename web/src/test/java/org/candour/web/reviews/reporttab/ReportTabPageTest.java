@@ -1,6 +1,7 @@
 package org.candour.web.reviews.reporttab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.cases.CaseHeader;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,8 +29,7 @@ class ReportTabPageTest {
             Optional.empty(),
             false);
 
-    String html =
-        TestPageRenderer.page("reporttab/report.vm", CaseHeader.subpage(view, "Report"), page);
+    String html = rendered("reporttab/report.vm", page);
 
     assertThat(html.contains("/reviews/review-1/report\""))
         .isEqualTo(scene.type.report().isPresent());

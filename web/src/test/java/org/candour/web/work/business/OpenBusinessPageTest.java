@@ -1,6 +1,7 @@
 package org.candour.web.work.business;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -15,8 +16,6 @@ import org.candour.application.work.business.OpenBusinessService;
 import org.candour.application.work.business.OpenItem;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -32,9 +31,8 @@ class OpenBusinessPageTest {
   }
 
   private String render(GroupWork... groups) {
-    return TestPageRenderer.page(
+    return rendered(
         "business/open.vm",
-        Page.of(caller, MenuSection.BUSINESS, "Business"),
         OpenBusinessPage.of(
             new OpenBusiness(caller, CasePageFixture.NOW, List.of(groups), true, false)));
   }

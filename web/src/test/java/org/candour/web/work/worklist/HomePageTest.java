@@ -45,7 +45,7 @@ class HomePageTest {
   private static final Instant NOW = CasePageFixture.NOW;
 
   private static final LocalDate TODAY = LondonTime.dayOf(NOW);
-  private static final Caller BASE = CasePageFixture.all().findFirst().orElseThrow().caller();
+  private static final Caller BASE = CasePageFixture.any().caller();
   private static final WorkingCalendar CALENDAR =
       new WorkingCalendar("test", 1, Map.of(), LocalDate.of(2099, 1, 1));
   private static final ListRows.MeetingRow MEETING =
@@ -56,20 +56,6 @@ class HomePageTest {
           new AtInstant(NOW.plus(Duration.ofDays(2))),
           1,
           Optional.empty());
-
-  private static Caller caller(PrimaryRole role) {
-    return new Caller(
-        BASE.user(),
-        BASE.name(),
-        BASE.capacities(),
-        BASE.agencies(),
-        role == PrimaryRole.BUSINESS_UNIT,
-        role == PrimaryRole.SCRUTINEER,
-        BASE.framework(),
-        false,
-        role,
-        role == PrimaryRole.SCRUTINEER);
-  }
 
   private static HomeToday view(PrimaryRole role, LiveReviews reviews) {
     return view(role, reviews, Map.of());
@@ -99,7 +85,7 @@ class HomePageTest {
                 "/c",
                 ListedTask.Timing.arrived(NOW)));
     return new HomeToday(
-        caller(role),
+        CasePageFixture.any().caller(role),
         NOW,
         role == PrimaryRole.MEMBER,
         everyCase || role == PrimaryRole.CHAIR

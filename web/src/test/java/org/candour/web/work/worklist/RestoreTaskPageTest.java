@@ -10,7 +10,6 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +26,7 @@ class RestoreTaskPageTest {
         RestoreTaskPage.of(
             new PartnershipId("north"), new RestoreTaskService.RestoreTask(period, List.of(items)));
     return TestPageRenderer.html(
-        FormFlow.of(
-                form -> new FormPage("worklist/lost-work.vm", Page.plain("Repeat lost work"), view))
-            .show());
+        FormFlow.of("worklist/lost-work.vm", Page.plain("Repeat lost work"), form -> view).show());
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.candour.web.work.worklist;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,22 +13,18 @@ import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.ListedTask;
 import org.candour.application.work.home.TaskCounts;
 import org.candour.web.CasePageFixture;
-import org.candour.web.TestPageRenderer;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The work list")
 class WorkPageTest {
-  private final Caller caller = CasePageFixture.all().findFirst().orElseThrow().caller();
+  private final Caller caller = CasePageFixture.any().caller();
 
   private String render(long total, ListRows.WorkRow... rows) {
     ListRows.Tasks work =
         new ListRows.Tasks(1, 2, new ListRows.Page<>(List.of(rows), 2, 25, total));
-    return TestPageRenderer.page(
+    return rendered(
         "worklist/work.vm",
-        Page.of(caller, MenuSection.WORK, "Work"),
         WorkPage.everyones(
             work, List.of(), caller, ListRows.WorkFilter.Due.ALL, CasePageFixture.NOW));
   }
@@ -125,9 +122,7 @@ class WorkPageTest {
             caller,
             ListRows.WorkFilter.Due.ALL,
             CasePageFixture.NOW);
-    assertThat(
-            TestPageRenderer.page(
-                "worklist/work.vm", Page.of(caller, MenuSection.WORK, "Tasks"), page))
+    assertThat(rendered("worklist/work.vm", page))
         .containsOnlyOnce("Change the minutes")
         .contains("Arrived today", "Showing 1 to 1 of 1");
   }

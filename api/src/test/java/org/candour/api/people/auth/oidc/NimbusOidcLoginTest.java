@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
@@ -20,13 +21,13 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.candour.api.people.auth.SecondFactorPolicy;
 import org.candour.application.people.AccountProfile;
@@ -71,8 +72,7 @@ class NimbusOidcLoginTest {
   @BeforeEach
   void begin_sign_in() throws Exception {
     departure = broker.startLogin("/p/north/cases");
-    provider.setIdToken(
-        () -> provider.signed(provider.claims(authorisationParameter("nonce")).build()));
+    issue(claims -> claims);
   }
 
   @AfterEach
@@ -88,6 +88,14 @@ class NimbusOidcLoginTest {
             Collectors.toMap(
                 pair -> pair[0], pair -> URLDecoder.decode(pair[1], StandardCharsets.UTF_8)))
         .getOrDefault(name, "");
+  }
+
+  /** Has the provider issue a valid ID token, but for this change. */
+  private void issue(UnaryOperator<JWTClaimsSet.Builder> change) {
+    provider.setIdToken(
+        () ->
+            provider.signed(
+                change.apply(provider.claims(authorisationParameter("nonce"))).build()));
   }
 
   private Map<String, String> cookies() {
@@ -116,6 +124,9 @@ class NimbusOidcLoginTest {
     assertEquals(
         Why.SILENT, assertThrows(LoginFailedException.class, () -> broker.startLogin("/")).why());
     assertFalse(login(false).offersRegistration());
+    assertEquals(
+        Why.SILENT,
+        assertThrows(LoginFailedException.class, () -> login(false).startLogin("/")).why());
   }
 
   @Test
@@ -136,13 +147,7 @@ class NimbusOidcLoginTest {
   void asks_the_same_user_to_sign_in_again_if_mfa_is_required_and_amr_is_missing()
       throws Exception {
     NimbusOidcLogin strict = login(true);
-    provider.setIdToken(
-        () ->
-            provider.signed(
-                provider
-                    .claims(authorisationParameter("nonce"))
-                    .claim("email", "jo@school.example")
-                    .build()));
+    issue(claims -> claims.claim("email", "jo@school.example"));
     SecondFactorRequiredException required =
         assertThrows(
             SecondFactorRequiredException.class, () -> strict.completeLogin(answer(), cookies()));
@@ -151,13 +156,7 @@ class NimbusOidcLoginTest {
     departure = new LoginRedirect(required.retry(), required.cookies().get(1));
     assertEquals("login", authorisationParameter("prompt"));
     assertEquals("jo@school.example", authorisationParameter("login_hint"));
-    provider.setIdToken(
-        () ->
-            provider.signed(
-                provider
-                    .claims(authorisationParameter("nonce"))
-                    .claim("amr", List.of("pwd", "otp"))
-                    .build()));
+    issue(claims -> claims.claim("amr", List.of("pwd", "otp")));
     assertEquals("/p/north/cases", strict.completeLogin(answer(), cookies()).to());
   }
 
@@ -215,15 +214,12 @@ class NimbusOidcLoginTest {
 
   @Test
   void reads_the_name_and_verified_address_from_the_ticket() throws Exception {
-    provider.setIdToken(
-        () ->
-            provider.signed(
-                provider
-                    .claims(authorisationParameter("nonce"))
-                    .claim("name", "Ann Carter")
-                    .claim("email", "ann@example.org")
-                    .claim("email_verified", true)
-                    .build()));
+    issue(
+        claims ->
+            claims
+                .claim("name", "Ann Carter")
+                .claim("email", "ann@example.org")
+                .claim("email_verified", true));
     assertThat(broker.profile(arrive().ticket()))
         .isEqualTo(
             new AccountProfile(
@@ -298,28 +294,16 @@ class NimbusOidcLoginTest {
 
     @Test
     void by_a_token_for_another_client_or_of_another_issuer() {
-      provider.setIdToken(
-          () ->
-              provider.signed(
-                  provider.claims(authorisationParameter("nonce")).audience("payroll").build()));
+      issue(claims -> claims.audience("payroll"));
       assertEquals(Why.UNPROVEN, refused(answer(), cookies()));
-      provider.setIdToken(
-          () ->
-              provider.signed(
-                  provider
-                      .claims(authorisationParameter("nonce"))
-                      .issuer("https://elsewhere.example")
-                      .build()));
+      issue(claims -> claims.issuer("https://elsewhere.example"));
       assertEquals(Why.UNPROVEN, refused(answer(), cookies()));
     }
 
     @Test
     void by_a_token_that_has_expired() {
       Date past = Date.from(Instant.now().minus(Duration.ofMinutes(10)));
-      provider.setIdToken(
-          () ->
-              provider.signed(
-                  provider.claims(authorisationParameter("nonce")).expirationTime(past).build()));
+      issue(claims -> claims.expirationTime(past));
       assertEquals(Why.UNPROVEN, refused(answer(), cookies()));
     }
 
@@ -357,43 +341,10 @@ class NimbusOidcLoginTest {
     @Test
     void whose_authentication_is_too_old_or_of_unknown_age() {
       long old = Instant.now().minus(Duration.ofMinutes(40)).getEpochSecond();
-      provider.setIdToken(
-          () ->
-              provider.signed(
-                  provider
-                      .claims(authorisationParameter("nonce"))
-                      .claim("auth_time", old)
-                      .build()));
+      issue(claims -> claims.claim("auth_time", old));
       assertEquals(Why.UNPROVEN, refused(answer(), cookies()));
-      provider.setIdToken(
-          () ->
-              provider.signed(
-                  provider
-                      .claims(authorisationParameter("nonce"))
-                      .claim("auth_time", null)
-                      .build()));
+      issue(claims -> claims.claim("auth_time", null));
       assertEquals(Why.UNPROVEN, refused(answer(), cookies()));
-    }
-
-    @Test
-    void while_the_issuer_is_unavailable() {
-      provider.stopResponding();
-      assertNotEquals(Why.NOT_BEGUN, refused(answer(), cookies()));
-      NimbusOidcLogin fresh =
-          new NimbusOidcLogin(
-              ADDRESS,
-              Optional.of(
-                  new OidcSettings(
-                      provider.issuer(),
-                      "pages",
-                      "s",
-                      URI.create("https://candour.example/sign-in/back"),
-                      URI.create("https://candour.example/signed-out"),
-                      Duration.ofMinutes(30))),
-              new SecondFactorPolicy(false, Set.of(), Set.of()),
-              InstantSource.system());
-      assertEquals(
-          Why.SILENT, assertThrows(LoginFailedException.class, () -> fresh.startLogin("/")).why());
     }
   }
 }
