@@ -1360,6 +1360,6 @@ components:
     TemplateCompared:
       x-record: org.candour.api.policy.TemplatesResource$TemplateCompared
     VersionsCompared:
-      x-record: org.candour.api.policy.VersionsResource$Compared
+      x-record: org.candour.api.policy.FrameworksResource$Compared
       properties:
         examples: { description: "A sentence for each change to the examples." }

@@ -1,5 +1,6 @@
 package org.candour.api.policy;
 
+import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -22,6 +23,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 public class FrameworksResource extends AbstractResource {
 
   /** Lists all versions, oldest first. */
+  @Inject VersionService versionService;
+
   @GET
   public Versions list() {
     Caller caller = caller();

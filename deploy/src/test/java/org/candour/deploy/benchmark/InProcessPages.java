@@ -9,8 +9,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.WebApplicationException;
-import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
@@ -31,6 +29,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
+import org.candour.web.common.PageModel;
 import org.candour.web.common.filter.PageModelFilter;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -81,12 +80,8 @@ final class InProcessPages {
         arguments.add(argument(parameter, parameter.getType(), all));
       }
       Response response = (Response) method.invoke(create(controller, all), arguments.toArray());
-      if (response.hasEntity()) {
-        create(PageModelFilter.class, all)
-            .filter(
-                answering(ContainerRequestContext.class, Map.of()),
-                answering(
-                    ContainerResponseContext.class, Map.of("getEntity", response.getEntity())));
+      if (response.getEntity() instanceof PageModel page) {
+        create(PageModelFilter.class, all).putModels(page);
       }
       return response.getStatus();
     } catch (ReflectiveOperationException e) {

@@ -14,8 +14,12 @@ import org.candour.application.reviews.actions.ActionService;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageModel;
+import org.eclipse.krazo.engine.Viewable;
 
-/** Hands a {@link PageModel} to Jakarta MVC, whose own filter runs after this one. */
+/**
+ * Hands a {@link PageModel} to Jakarta MVC. It makes the view itself, because Krazo does so only
+ * for a class that declares {@code @Controller}, and not for one that inherits it.
+ */
 @Provider
 @Priority(Priorities.USER)
 public class PageModelFilter implements ContainerResponseFilter {
@@ -26,11 +30,16 @@ public class PageModelFilter implements ContainerResponseFilter {
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     if (response.getEntity() instanceof PageModel page) {
-      page.variables().forEach(models::put);
-      if (page.variables().get("page") instanceof Page layout && !layout.menu().isEmpty()) {
-        layout.contact().ifPresent(user -> models.put("page", withoutEmptyItems(layout, user)));
-      }
-      response.setEntity(page.template());
+      putModels(page);
+      response.setEntity(new Viewable(page.template()));
+    }
+  }
+
+  /** Gives the page's variables to its template, with the menu that suits the user. */
+  public void putModels(PageModel page) {
+    page.variables().forEach(models::put);
+    if (page.variables().get("page") instanceof Page layout && !layout.menu().isEmpty()) {
+      layout.contact().ifPresent(user -> models.put("page", withoutEmptyItems(layout, user)));
     }
   }
 
