@@ -31,6 +31,7 @@ import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.web.CasePageFixture;
 import org.candour.web.RecordCopy;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.history.HistoryPageFixture;
 import org.candour.web.common.Link;
 import org.jspecify.annotations.Nullable;
@@ -331,7 +332,10 @@ class CasePageFactoryTest {
 
   private static String casePage(CasePageFixture scenes) {
     CaseView view = scenes.view();
-    return rendered("cases/case.vm", CaseOverviewTest.page(view, null));
+    return TestPageRenderer.page(
+        "cases/case.vm",
+        CaseHeader.page(scenes.caller(), view.title()),
+        CaseOverviewTest.page(view, null));
   }
 
   private static String stepsPage(CasePageFixture scenes) {

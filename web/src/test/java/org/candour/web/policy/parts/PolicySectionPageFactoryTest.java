@@ -68,7 +68,7 @@ class PolicySectionPageFactoryTest {
     PolicyReader reader =
         PolicyReader.ofDraft(draft.caller(), draft.read(), draft.readingUrl(), "");
 
-    assertThat(renderValid(draft, "home.vm", EditorHomePage.of(draft, "1")))
+    assertThat(renderValid(draft, "home.vm", EditorHomePage.of(draft, "2")))
         .contains("part?at=retention\">Retention<", "fix errors", "Undo")
         .doesNotContain("Agenda");
     for (String section : List.of("", "readings", "all")) {
