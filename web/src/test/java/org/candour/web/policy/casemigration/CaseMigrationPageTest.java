@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("The page for migrating open cases to a version")
 class CaseMigrationPageTest {
-  private static final CasePageFixture SCENES = CasePageFixture.any();
 
   private static String page(
       boolean runs,
