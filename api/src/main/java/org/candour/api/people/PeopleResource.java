@@ -18,8 +18,6 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
-import org.candour.api.common.imports.ImportRequest;
-import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.view.HashChainCheckResponse;
@@ -27,8 +25,6 @@ import org.candour.api.common.view.JournalEntryResponse;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.imports.ImportSource;
-import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.PeopleService;
@@ -36,7 +32,6 @@ import org.candour.application.people.PeopleView;
 import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.application.work.worklist.ListService;
-import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.jspecify.annotations.Nullable;
 
@@ -121,16 +116,4 @@ public class PeopleResource extends AbstractResource {
   /** The partnership's own journal. */
   public record Journal(HashChainCheckResponse chain, List<JournalEntryResponse> entries)
       implements JsonResponse {}
-
-  /** Imports people and their roles. */
-  @POST
-  @Path("import")
-  @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
-  @Heavy
-  public Response importTable(JsonRequest json) {
-    TableImport importer = found(peopleService.importer(user(), !email.hasServer()));
-    return OutcomeResponses.okWithoutETag(
-        ImportRequest.read(json, commandOptions().strictness()).run(importer), ImportResponse::of);
-  }
 }

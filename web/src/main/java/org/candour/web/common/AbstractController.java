@@ -7,6 +7,7 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.security.Principal;
@@ -24,7 +25,6 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.common.form.FormData;
 
 /**
  * The context of a request for a page or a download: who asks, and about which partnership and
@@ -98,8 +98,8 @@ public abstract class AbstractController {
   }
 
   /** Returns the parameters in the query of the URL. */
-  protected FormData query() {
-    return new FormData(address.getQueryParameters());
+  protected MultivaluedMap<String, String> query() {
+    return address.getQueryParameters();
   }
 
   protected Principal principal() {

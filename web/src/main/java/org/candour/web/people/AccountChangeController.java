@@ -33,7 +33,7 @@ public class AccountChangeController extends AbstractPageController {
   public Response form() {
     Caller caller = caller();
     PeopleView view = view(caller);
-    PersonId person = person(view, query());
+    PersonId person = person(view, new FormData(query()));
     return flow(caller, view, person)
         .show(FormData.empty().with(ADDRESS.name(), view.roster().address(person).orElse("")));
   }

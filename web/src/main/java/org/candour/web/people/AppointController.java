@@ -25,7 +25,7 @@ public class AppointController extends AbstractPageController {
 
   @GET
   public Response form() {
-    return open(query()).show();
+    return open(new FormData(query())).show();
   }
 
   @POST

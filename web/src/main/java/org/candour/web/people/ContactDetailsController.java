@@ -21,7 +21,7 @@ public class ContactDetailsController extends AbstractPageController {
 
   @GET
   public Response form() {
-    ContactDetailsForm form = open(query());
+    ContactDetailsForm form = open(new FormData(query()));
     return form.flow().show();
   }
 

@@ -27,7 +27,7 @@ public class EndSessionsController extends AbstractPageController {
 
   @GET
   public Response form() {
-    return flow(open(query())).show();
+    return flow(open(new FormData(query()))).show();
   }
 
   @POST

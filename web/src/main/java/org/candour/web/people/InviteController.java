@@ -24,7 +24,7 @@ public class InviteController extends AbstractPageController {
 
   @GET
   public Response form() {
-    return open(query()).show();
+    return open(new FormData(query())).show();
   }
 
   @POST

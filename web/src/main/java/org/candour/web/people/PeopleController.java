@@ -80,7 +80,7 @@ public class PeopleController extends AbstractPageController {
   @Path("seats")
   public Response seats() {
     Caller caller = caller();
-    FormData query = query();
+    FormData query = new FormData(query());
     SeatsPage seats = SeatsPage.of(view(caller, SEATS_ON.find(query)), caller);
     FormFlow flow =
         FormFlow.of("people/seats.vm", PeopleUrls.page(caller, "Membership"), form -> seats)

@@ -24,7 +24,7 @@ public class PersonNameController extends AbstractPageController {
   @GET
   public Response form() {
     PersonNameForm form = open();
-    FormData query = query();
+    FormData query = new FormData(query());
     return form.flow().editing(form.stored(query)).show(query);
   }
 

@@ -45,7 +45,7 @@ public class AgencyRequestController extends AbstractTaskController {
   @GET
   public Response form() {
     CaseView view = open();
-    FormData query = query();
+    FormData query = new FormData(query());
     RequestTarget target = target(view, query);
     if (!view.caller().canChangeCases() || !query.all("chase").isEmpty()) {
       return PageResponses.redirectTo(ReturnUrls.tab(view));

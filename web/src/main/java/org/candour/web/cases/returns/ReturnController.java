@@ -89,7 +89,7 @@ public class ReturnController extends AbstractTaskController {
     if (isAuditForm(view)) {
       return PageResponses.redirectTo(CaseHeader.url(view.inCase().caller(), reference) + "/audit");
     }
-    FormData query = query();
+    FormData query = new FormData(query());
     Optional<Option> nilReturn = new ReturnForm(view, FormData.empty()).nilReturn(query.text(NIL));
     if (nilReturn.isPresent() && view.sent().isEmpty()) {
       return FormFlow.of(form -> nilPage(view, nilReturn.get())).show();

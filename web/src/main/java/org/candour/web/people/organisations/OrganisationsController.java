@@ -57,7 +57,7 @@ public class OrganisationsController extends AbstractPageController {
         DirectoryPage.of(
             view,
             PeopleUrls.tabs(view.caller(), true, PeopleUrls.ORGANISATIONS),
-            query().text("name")));
+            new FormData(query()).text("name")));
   }
 
   @GET

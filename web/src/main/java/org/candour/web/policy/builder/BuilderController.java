@@ -54,7 +54,7 @@ public class BuilderController extends AbstractPageController {
   @GET
   public Response form() {
     OpenDraft draft = drafts.open(caller());
-    FormData query = query();
+    FormData query = new FormData(query());
     Optional<BuilderForm> form = newestForm(draft, query);
     if (form.isEmpty()) { // It was removed, or its addition was undone.
       return PageResponses.redirectTo(draft.pathwayUrl(path()));

@@ -38,7 +38,7 @@ public class DraftController extends AbstractPageController {
 
   @GET
   public Response show() {
-    return flow(caller(), List.of()).show(query());
+    return flow(caller(), List.of()).show(new FormData(query()));
   }
 
   @POST

@@ -35,7 +35,7 @@ public class DraftQuestionsController extends AbstractPageController {
   @GET
   public Response form() {
     OpenDraft draft = drafts.open(caller());
-    FormData query = query();
+    FormData query = new FormData(query());
     RaisedQuestions raised = RaisedQuestions.of(draft, query);
     return flow(
             draft, raised, QuestionView.all(draft, questions(draft, raised).all(), query, Map.of()))

@@ -37,7 +37,7 @@ public class OrganisationMergeController extends AbstractPageController {
 
   @GET
   public Response form() {
-    return flow().show(query());
+    return flow().show(new FormData(query()));
   }
 
   @POST

@@ -39,7 +39,7 @@ public class PolicySectionController extends AbstractPageController {
 
   @GET
   public Response form() {
-    FormData query = query();
+    FormData query = new FormData(query());
     SectionEditRequest request = SectionEditRequest.of(query);
     return form(drafts.open(caller(), request), request, query);
   }

@@ -51,7 +51,7 @@ public class SectionRemovalController extends AbstractPageController {
   @GET
   public Response confirm(@QueryParam("at") @Nullable String at) {
     require(at != null);
-    return flow().show(query());
+    return flow().show(new FormData(query()));
   }
 
   @POST
