@@ -986,7 +986,7 @@ components:
     PolicyMatches:
       x-record: org.candour.api.policy.PolicySearchResponse
     PolicyMatch:
-      x-record: org.candour.api.policy.PolicySearchResponse$PolicyMatch
+      x-record: org.candour.config.prose.PolicySearch$Result
       properties:
         section: { description: The id of a chapter or glossary. }
         within: { description: The title of the chapter that contains it; empty at the top level. }
@@ -1360,6 +1360,6 @@ components:
     TemplateCompared:
       x-record: org.candour.api.policy.TemplatesResource$TemplateCompared
     VersionsCompared:
-      x-record: org.candour.api.policy.VersionsResource$Compared
+      x-record: org.candour.api.policy.FrameworksResource$Compared
       properties:
         examples: { description: "A sentence for each change to the examples." }

@@ -1,6 +1,5 @@
 package org.candour.api.policy;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -8,7 +7,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -24,7 +22,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.TenantUser;
@@ -33,6 +30,7 @@ import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetAsideDraftView;
 import org.candour.application.policy.VersionService;
+import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.config.cleanup.SavedTextCleaner;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.repair.ExampleChanges;
@@ -44,15 +42,15 @@ import org.candour.engine.validation.Strictness;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.proof.ByteString;
 
 /** REST endpoint for a partnership's policy drafts. Applies the same rules as the pages. */
 @Path("partnerships/{partnership}/drafts")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class DraftsResource extends AbstractResource {
   private static final String YAML = "application/yaml";
   private static final int MAX_BODY_BYTES = 1024 * 1024;
 
+  @Inject DryRunService dryRunService;
   @Inject DraftService draftService;
   @Inject VersionService versionService;
   @Inject DraftReviewService reviews;
@@ -237,9 +235,29 @@ public class DraftsResource extends AbstractResource {
   }
 
   private DraftView requireDraft(String draft) {
-    return draftService.draft(user(), draft).orElseThrow(ProblemException::notFound);
+    return found(draftService.draft(user(), draft));
   }
 
   /** Drafts, newest first. */
   public record DraftList(List<DraftResponse.DraftLine> drafts) implements JsonResponse {}
+
+  /** Starts a dry run of the draft's latest text on all open cases. */
+  @POST
+  @Path("{draft}/trial")
+  @RateLimited(RateLimit.TRIAL)
+  public Response startDryRun(@PathParam("draft") String draft) {
+    TenantUser user = user();
+    ByteString text = ByteString.utf8(requireDraft(draft).policy().text());
+    return Response.accepted(
+            CaseDryRunResponse.of(
+                found(dryRunService.begin(user, DryRunService.draft(draft), text))))
+        .build();
+  }
+
+  /** Returns the dry run's progress and findings. */
+  @GET
+  @Path("{draft}/trial")
+  public CaseDryRunResponse dryRunStatus(@PathParam("draft") String draft) {
+    return CaseDryRunResponse.of(found(dryRunService.view(user(), DryRunService.draft(draft))));
+  }
 }

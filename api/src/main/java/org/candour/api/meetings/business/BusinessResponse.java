@@ -1,5 +1,7 @@
 package org.candour.api.meetings.business;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -7,6 +9,7 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.meetings.QuorumResponse;
 import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.meetings.business.ItemContent;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.journal.BusinessEvent.ItemClosed;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
@@ -50,7 +53,7 @@ public record BusinessResponse(
       List<MotionResponse> motions,
       Optional<OutcomeResponse> outcome,
       List<ActionResponse> actions,
-      List<ItemContentResponse> content) {}
+      List<ItemContent> content) {}
 
   /** A voter. The ballot is absent in the list of those who may vote. */
   public record VoterResponse(String person, String seat, Optional<Ballot> ballot) {}
@@ -89,7 +92,7 @@ public record BusinessResponse(
                         question.received(),
                         question.asker(),
                         question.text(),
-                        given(question.response())))
+                        nonEmpty(question.response())))
             .toList(),
         view.stream(),
         view.published());
@@ -100,10 +103,10 @@ public record BusinessResponse(
     return new ItemResponse(
         item.id(),
         item.details().title(),
-        given(item.details().summary()),
+        nonEmpty(item.details().summary()),
         item.details().business(),
         item.details().inPublic(),
-        given(item.details().exemption()),
+        nonEmpty(item.details().exemption()),
         item.standing().map(AgendaItem::id),
         item.standing().flatMap(AgendaItem::shows),
         shown.about().map(BusinessView.CaseLink::reference),
@@ -127,7 +130,7 @@ public record BusinessResponse(
                         outcome.sequence(),
                         outcome.outcome(),
                         item.closed().flatMap(ItemClosed::to),
-                        given(outcome.note()))),
+                        nonEmpty(outcome.note()))),
         shown.actions().stream()
             .map(
                 action ->
@@ -138,7 +141,7 @@ public record BusinessResponse(
                         action.owner(),
                         action.by()))
             .toList(),
-        ItemContentResponse.all(shown.content()));
+        shown.content());
   }
 
   private static MotionResponse motion(BusinessView.Motion motion) {
@@ -155,9 +158,5 @@ public record BusinessResponse(
                         vote.person().value(), vote.seat(), Optional.of(vote.ballot())))
             .toList(),
         motion.caveats());
-  }
-
-  private static Optional<String> given(String text) {
-    return Optional.of(text).filter(value -> !value.isEmpty());
   }
 }

@@ -1,5 +1,7 @@
 package org.candour.api.meetings.packs;
 
+import static org.candour.api.common.json.JsonResponse.nonEmpty;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +34,7 @@ public record PackResponse(
     implements JsonResponse {
 
   /** A group of lines on the front sheet. */
-  public record FrontSectionResponse(Optional<String> heading, List<FrontLineResponse> lines)
-      implements JsonResponse {}
-
-  /** A line on the front sheet. */
-  public record FrontLineResponse(String label, String text, boolean warning)
+  public record FrontSectionResponse(Optional<String> heading, List<FrontSection.Line> lines)
       implements JsonResponse {}
 
   /** The progress of PDF generation. */
@@ -103,11 +101,7 @@ public record PackResponse(
   }
 
   private static FrontSectionResponse section(FrontSection section) {
-    return new FrontSectionResponse(
-        nonEmpty(section.heading()),
-        section.lines().stream()
-            .map(line -> new FrontLineResponse(line.label(), line.text(), line.warning()))
-            .toList());
+    return new FrontSectionResponse(nonEmpty(section.heading()), section.lines());
   }
 
   private static PackPartResponse part(PackView.Part part) {
@@ -123,10 +117,6 @@ public record PackResponse(
         nonEmpty(part.place().remarksAndNotes()),
         nonEmpty(part.note()),
         passages(part));
-  }
-
-  private static Optional<String> nonEmpty(String text) {
-    return Optional.of(text).filter(value -> !value.isEmpty());
   }
 
   private static List<PassageResponse> passages(PackView.Part part) {

@@ -1,12 +1,10 @@
 package org.candour.api.people.organisations;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -16,24 +14,27 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.imports.ImportRequest;
+import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportSource;
+import org.candour.application.common.imports.TableImport;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.people.EnrolledContact;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationService;
 import org.candour.domain.body.Organisation;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
 
 /** REST endpoint for a partnership's directory of named organisations. */
 @Path("partnerships/{partnership}/organisations")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class OrganisationsResource extends AbstractResource {
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
@@ -104,6 +105,20 @@ public class OrganisationsResource extends AbstractResource {
   }
 
   private DirectoryView open() {
-    return organisationService.view(user()).orElseThrow(ProblemException::notFound);
+    return found(organisationService.view(user()));
+  }
+
+  /** Imports organisations and their contacts. */
+  @POST
+  @Path("import")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
+  @Heavy
+  public Response importTable(JsonRequest json) {
+    TenantUser user = user();
+    boolean handOver = !email.hasServer();
+    TableImport importer = found(organisationService.importer(user, handOver));
+    return OutcomeResponses.okWithoutETag(
+        ImportRequest.read(json, commandOptions().strictness()).run(importer), ImportResponse::of);
   }
 }

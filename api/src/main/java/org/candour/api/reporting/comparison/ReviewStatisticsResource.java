@@ -1,15 +1,10 @@
 package org.candour.api.reporting.comparison;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
-import java.time.InstantSource;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.http.RateLimit;
@@ -18,23 +13,18 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for the individual reviews behind a partnership's statistics. */
 @Path("partnerships/{partnership}/scrutiny")
-@Produces(MediaType.APPLICATION_JSON)
-@RequestScoped
 public class ReviewStatisticsResource extends AbstractResource {
   @Inject ComparisonService comparisonService;
-  @Inject InstantSource clock;
 
   /** Available to users who scrutinise or administer the partnership. */
   @GET
   @RateLimited(RateLimit.COMPARISON)
   public ReviewStatisticsResponse reviews(
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
-    InclusiveDateRange period = ReportingPeriodParser.of(from, to, clock.instant());
+    InclusiveDateRange period = ReportingPeriodParser.of(from, to, now());
     return ReviewStatisticsResponse.of(
         period.from(),
         period.to(),
-        comparisonService
-            .liveReferrals(caller().user(), period)
-            .orElseThrow(ProblemException::notFound));
+        found(comparisonService.liveReferrals(caller().user(), period)));
   }
 }

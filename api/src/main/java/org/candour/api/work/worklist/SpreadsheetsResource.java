@@ -1,13 +1,13 @@
 package org.candour.api.work.worklist;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,12 +35,11 @@ import org.jspecify.annotations.Nullable;
 
 /** REST endpoint that exports whole lists as spreadsheets, without paging. */
 @Path("partnerships/{partnership}/spreadsheets")
-@RequestScoped
+@Produces(MediaType.WILDCARD)
 public class SpreadsheetsResource extends AbstractResource {
   @Inject ListService listService;
   @Inject ActionService actionService;
   @Inject ComparisonService comparisonService;
-  @Inject InstantSource clock;
 
   /** Exports cases, newest first; {@code text} filters by reference prefix. */
   @GET
@@ -93,7 +92,7 @@ public class SpreadsheetsResource extends AbstractResource {
   @RateLimited(RateLimit.COMPARISON)
   public Response figures(
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
-    InclusiveDateRange period = ReportingPeriodParser.of(from, to, clock.instant());
+    InclusiveDateRange period = ReportingPeriodParser.of(from, to, now());
     return comparisonService
         .liveReferrals(tenantUser(), period)
         .map(

@@ -3,7 +3,6 @@ package org.candour.web.assurance.learning;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.assurance.learning.SurveyService;
 import org.candour.domain.form.Field;
@@ -13,7 +12,6 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.candour.web.common.rendering.TemplateRenderer;
@@ -30,9 +28,7 @@ public record SurveyPage(String status, String course, List<Question> questions)
             .map(reason -> FieldError.of(reason, FormAnswers.ANSWER + reason.field().orElse("")))
             .toList();
     String title = title(survey);
-    FormFlow flow =
-        FormFlow.of(
-            form -> new FormPage("learning/survey.vm", Page.plain(title), of(survey, form)));
+    FormFlow flow = FormFlow.of("learning/survey.vm", Page.plain(title), form -> of(survey, form));
     Response response = errors.isEmpty() ? flow.show(data) : flow.reject(data, errors);
     int status =
         switch (survey.status()) {
@@ -63,14 +59,7 @@ public record SurveyPage(String status, String course, List<Question> questions)
   }
 
   private static Question question(Field field, FormView form) {
-    Question question =
-        Question.of(
-            FormAnswers.ANSWER + field.id(),
-            field,
-            Optional.empty(),
-            false,
-            form.data(),
-            form.errors());
+    Question question = Question.of(FormAnswers.ANSWER + field.id(), field, form);
     return field.options().isEmpty() ? question : question.asRequired();
   }
 

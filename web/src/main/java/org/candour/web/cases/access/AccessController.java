@@ -1,10 +1,7 @@
 package org.candour.web.cases.access;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -19,9 +16,8 @@ import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.application.work.home.HomeService;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -34,13 +30,10 @@ import org.candour.web.common.form.FormPage;
  * agency.
  */
 @Path("p/{partnership}/cases/{reference}/access")
-@Controller
-@RequestScoped
-public class AccessController extends AbstractController {
+public class AccessController extends AbstractTaskController {
   private static final String FORMS =
       "{what: give|refuse|end|conflict|conflict-ended|contact|answers|no-longer}";
 
-  @Inject NextTask nextTask;
   @Inject AccessService accessService;
   @Inject HomeService homeService;
 
@@ -69,8 +62,7 @@ public class AccessController extends AbstractController {
     Caller caller = caller();
     AccessForm form = new AccessForm(action, data);
     FormFlow flow = form.addChecks(flow(caller));
-    return nextTask.after(
-        user(), reference, () -> flow.ifValid(data, () -> execute(caller, form, flow)));
+    return thenNextTask(() -> flow.ifValid(data, () -> execute(caller, form, flow)));
   }
 
   private Response execute(Caller caller, AccessForm form, FormFlow flow) {
@@ -108,6 +100,6 @@ public class AccessController extends AbstractController {
   }
 
   private AccessView view(Caller caller) {
-    return accessService.view(caller.user(), reference).orElseThrow(NotFoundException::new);
+    return found(accessService.view(caller.user(), reference));
   }
 }

@@ -1,15 +1,13 @@
 package org.candour.web.cases.access;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.request.Caller;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -18,16 +16,13 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
-import org.candour.web.common.form.FormPage;
 
 /**
  * Handles a request for access to a case, identified by its reference. The response does not reveal
  * whether the case exists.
  */
 @Path("p/{partnership}/ask-access")
-@Controller
-@RequestScoped
-public class AccessRequestController extends AbstractController {
+public class AccessRequestController extends AbstractPageController {
   private static final Control<String> CASE_REFERENCE =
       Control.text("reference").required("Enter the case reference");
   private static final Control<String> REASON =
@@ -60,16 +55,12 @@ public class AccessRequestController extends AbstractController {
   }
 
   static FormFlow flow(Caller caller) {
-    return FormFlow.of(form -> page(caller))
+    return FormFlow.of(
+            "access/ask.vm",
+            Page.of(caller, MenuSection.CASES, "Request access to a case")
+                .withBreadcrumbs(Link.to("Cases", caseListUrl(caller))),
+            form -> new View(Urls.inPartnership(caller, "ask-access"), caseListUrl(caller)))
         .controls(CASE_REFERENCE, REASON)
         .refusalsAt(REASON.name());
-  }
-
-  private static FormPage page(Caller caller) {
-    return new FormPage(
-        "access/ask.vm",
-        Page.of(caller, MenuSection.CASES, "Request access to a case")
-            .withBreadcrumbs(Link.to("Cases", caseListUrl(caller))),
-        new View(Urls.inPartnership(caller, "ask-access"), caseListUrl(caller)));
   }
 }

@@ -1,19 +1,14 @@
 package org.candour.web.cases.steps;
 
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -25,11 +20,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
  * entry.
  */
 @Path("p/{partnership}/cases/{reference}/facts")
-@Controller
-@RequestScoped
-public class FactsController extends AbstractController {
-  @Inject NextTask nextTask;
-  @Inject CaseService caseService;
+public class FactsController extends AbstractTaskController {
 
   /**
    * View model of the form.
@@ -61,9 +52,7 @@ public class FactsController extends AbstractController {
     if (form.hasConcurrentEdits()) {
       return form.showConflict();
     }
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             form.flow()
                 .submit(

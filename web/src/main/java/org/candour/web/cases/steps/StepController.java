@@ -1,9 +1,6 @@
 package org.candour.web.cases.steps;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
@@ -18,7 +15,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.learning.CaseLearning;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.files.AttachmentService;
@@ -45,12 +41,11 @@ import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.JointReviews;
-import org.candour.web.cases.NextTask;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.cases.ReviewUrls;
-import org.candour.web.common.AbstractController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -68,9 +63,7 @@ import org.candour.web.reviews.reports.ReportSummary;
 
 /** Serves the form for each action on a step of a review. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/{act}")
-@Controller
-@RequestScoped
-public class StepController extends AbstractController {
+public class StepController extends AbstractTaskController {
 
   /** The action that completes a duty. */
   private static final String DO = "do";
@@ -81,23 +74,12 @@ public class StepController extends AbstractController {
   /** The action that deals with all the notices of a decision. */
   private static final String NOTICES = "notices";
 
-  @Inject NextTask nextTask;
   @Inject AuditService auditService;
   @Inject ReportService reportService;
-  @Inject CaseService caseService;
   @Inject NoticeService noticeService;
   @Inject EmailAvailability email;
   @Inject AccessService accessService;
   @Inject AttachmentService attachments;
-  @Inject HttpServletRequest request;
-
-  /** The review id; empty for a duty of the case itself. */
-  @PathParam("review")
-  @DefaultValue(ReviewType.OF_CASE)
-  String review = ReviewType.OF_CASE;
-
-  @PathParam("step")
-  String step = "";
 
   @PathParam("act")
   String act = "";
@@ -264,7 +246,7 @@ public class StepController extends AbstractController {
   @AcceptsFileUpload(besideAnswers = StepUploads.MAX_BYTES)
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
-    return nextTask.after(user(), reference, () -> submit(data));
+    return thenNextTask(() -> submit(data));
   }
 
   private Response submit(FormData data) {
@@ -399,9 +381,9 @@ public class StepController extends AbstractController {
     String address = caseUrl(view);
     return ConcurrentEditNotice.isDoubleSubmit(view, reviewStepKey, formData)
         ? PageResponses.redirectTo(address, FlashMessage.RECORDED)
-        : ConcurrentEditNotice.page(
-                CaseHeader.subpage(view, "Done already"), view, reviewStepKey, address, formData)
-            .orElseThrow(NotFoundException::new);
+        : found(
+            ConcurrentEditNotice.page(
+                CaseHeader.subpage(view, "Done already"), view, reviewStepKey, address, formData));
   }
 
   private String caseUrl(CaseView view) {

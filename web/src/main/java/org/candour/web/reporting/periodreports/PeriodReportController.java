@@ -1,10 +1,8 @@
 package org.candour.web.reporting.periodreports;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -14,7 +12,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeriodReportCommand;
@@ -26,7 +23,7 @@ import org.candour.application.reporting.periodreports.ReportTable;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractController;
+import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -46,9 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the annual and highlight reports, shows one, and handles writing and sending it. */
 @Path("p/{partnership}/reports")
-@Controller
-@RequestScoped
-public class PeriodReportController extends AbstractController {
+public class PeriodReportController extends AbstractPageController {
 
   private static final String REPORT = "{register}/{period}";
 
@@ -61,9 +56,16 @@ public class PeriodReportController extends AbstractController {
 
   @Inject PeriodReportService periodReportService;
   @Inject AttachmentService attachments;
-  @Inject CaseService caseService;
 
   /** Lists the reports, or redirects to the one that a matter produces. */
+  @PathParam("register")
+  @DefaultValue("")
+  String type = "";
+
+  @PathParam("period")
+  @DefaultValue("")
+  String period = "";
+
   @GET
   public Response list(
       @QueryParam("reference") @Nullable String reference,
@@ -71,10 +73,7 @@ public class PeriodReportController extends AbstractController {
     Caller caller = caller();
     if (reference != null) {
       return PageResponses.redirectTo(
-          url(
-                  periodReportService
-                      .keyOf(caller.user(), reference)
-                      .orElseThrow(NotFoundException::new))
+          url(found(periodReportService.keyOf(caller.user(), reference)))
               + (section == null || section.isBlank() ? "" : Urls.of("sections", section)));
     }
     return PageResponses.show(
@@ -87,18 +86,13 @@ public class PeriodReportController extends AbstractController {
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
   @GET
   @Path(REPORT)
-  public Response report(
-      @PathParam("register") String type,
-      @PathParam("period") String period,
-      @QueryParam("preview") @Nullable String preview,
-      @QueryParam("done") @Nullable String done) {
-    ReportKey key = new ReportKey(type, period);
-    PeriodReportView report = open(key);
+  public Response report(@QueryParam("preview") @Nullable String preview) {
+    PeriodReportView report = open();
     if (preview != null || !report.isBeingWritten()) {
-      return FormFlow.of(form -> reportPage(report, done)).show();
+      return FormFlow.of(form -> reportPage(report)).show();
     }
 
-    return showEditor(key, report, PeriodEditorPage.firstSection(report, challenges(report)), done);
+    return showEditor(report, PeriodEditorPage.firstSection(report, challenges(report)));
   }
 
   /** Sends the report for approval, after saving any section that is open in the editor. */
@@ -106,27 +100,21 @@ public class PeriodReportController extends AbstractController {
   @Path(REPORT)
   @Heavy
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(
-      @PathParam("register") String type, @PathParam("period") String period, FormData data) {
-    ReportKey key = new ReportKey(type, period);
-    PeriodReportView report = open(key);
+  public Response send(FormData data) {
+    PeriodReportView report = open();
     String id = data.text("section");
     if (report.section(id).isEmpty()) {
-      return sendForApproval(FormFlow.of(form -> reportPage(report, null)), key, report, data);
+      return sendForApproval(FormFlow.of(form -> reportPage(report)), report, data);
     }
     if (SectionFlow.hasAnswer(data)) {
-      return answerChallenge(key, report, id, data);
+      return answerChallenge(report, id, data);
     }
-    SectionFlow<PeriodReportView> editor = editor(key, id, null);
+    SectionFlow<PeriodReportView> editor = editor(id);
     return editor.submit(
-        report,
-        data,
-        saver(key, id),
-        (saved, form) -> sendForApproval(editor.form(saved), key, saved, form));
+        report, data, saver(id), (saved, form) -> sendForApproval(editor.form(saved), saved, form));
   }
 
-  private Response sendForApproval(
-      FormFlow flow, ReportKey key, PeriodReportView report, FormData data) {
+  private Response sendForApproval(FormFlow flow, PeriodReportView report, FormData data) {
     List<SectionEditor.Entry> outline = PeriodEditorPage.outline(report);
     return flow.refusals(
             reasons ->
@@ -138,24 +126,18 @@ public class PeriodReportController extends AbstractController {
             options ->
                 periodReportService.send(
                     user(),
-                    key,
+                    key(),
                     attachments,
                     CommandOptions.now().confirmingMatches(data.matchReason())),
-            url(key),
+            url(key()),
             FlashMessage.PERIOD_REPORT_SENT);
   }
 
   @GET
   @Path(REPORT + "/tables/{table}")
-  public Response sources(
-      @PathParam("register") String type,
-      @PathParam("period") String period,
-      @PathParam("table") String id) {
-    PeriodReportView report =
-        periodReportService
-            .withSources(user(), new ReportKey(type, period))
-            .orElseThrow(NotFoundException::new);
-    ReportTable table = report.table(id).orElseThrow(NotFoundException::new);
+  public Response sources(@PathParam("table") String id) {
+    PeriodReportView report = found(periodReportService.withSources(user(), key()));
+    ReportTable table = found(report.table(id));
     return PageResponses.show(
         "periodreports/sources.vm",
         subpage(report, table.title()),
@@ -164,50 +146,33 @@ public class PeriodReportController extends AbstractController {
 
   @GET
   @Path(REPORT + "/sections/{section}")
-  public Response section(
-      @PathParam("register") String type,
-      @PathParam("period") String period,
-      @PathParam("section") String id,
-      @QueryParam("done") @Nullable String done) {
-    ReportKey key = new ReportKey(type, period);
-    PeriodReportView report = open(key);
+  public Response section(@PathParam("section") String id) {
+    PeriodReportView report = open();
     require(report.section(id).isPresent());
-    return report.isBeingWritten()
-        ? showEditor(key, report, id, done)
-        : PageResponses.redirectTo(url(key));
+    return report.isBeingWritten() ? showEditor(report, id) : PageResponses.redirectTo(url(key()));
   }
 
   /** Saves a section, and then does what the button says. */
   @POST
   @Path(REPORT + "/sections/{section}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(
-      @PathParam("register") String type,
-      @PathParam("period") String period,
-      @PathParam("section") String id,
-      FormData data) {
-    ReportKey key = new ReportKey(type, period);
-    PeriodReportView report = open(key);
+  public Response write(@PathParam("section") String id, FormData data) {
+    PeriodReportView report = open();
     require(report.section(id).isPresent());
     if (SectionFlow.hasAnswer(data)) {
-      return answerChallenge(key, report, id, data);
+      return answerChallenge(report, id, data);
     }
-    SectionFlow<PeriodReportView> editor = editor(key, id, null);
+    SectionFlow<PeriodReportView> editor = editor(id);
     return data.is("do", "request")
         ? editor.submit(
-            report,
-            data,
-            saver(key, id),
-            (saved, form) -> requestSection(editor.form(saved), key, id, form))
-        : editor.submit(report, data, saver(key, id));
+            report, data, saver(id), (saved, form) -> requestSection(editor.form(saved), id, form))
+        : editor.submit(report, data, saver(id));
   }
 
-  private Response answerChallenge(
-      ReportKey key, PeriodReportView report, String id, FormData data) {
+  private Response answerChallenge(PeriodReportView report, String id, FormData data) {
     ChallengeAnswerForm answers =
-        new ChallengeAnswerForm(
-            caseService, user(), report.reference().orElseThrow(NotFoundException::new));
-    return editor(key, id, null).answer(report, data, saver(key, id), answers, () -> open(key));
+        new ChallengeAnswerForm(caseService, user(), found(report.reference()));
+    return editor(id).answer(report, data, saver(id), answers, () -> open());
   }
 
   private ChallengeList challenges(PeriodReportView report) {
@@ -218,30 +183,29 @@ public class PeriodReportController extends AbstractController {
         .orElse(ChallengeList.NONE);
   }
 
-  private Response requestSection(FormFlow flow, ReportKey key, String id, FormData data) {
+  private Response requestSection(FormFlow flow, String id, FormData data) {
     Supplier<PeriodReportCommand> command =
         () -> new PeriodReportCommand.RequestSection(id, AUTHOR.get(data), DUE.get(data));
     return flow.controls(AUTHOR, DUE)
         .submit(
             data,
-            options -> periodReportService.execute(user(), key, command.get(), options),
-            url(key) + Urls.of("sections", id),
+            options -> periodReportService.execute(user(), key(), command.get(), options),
+            url(key()) + Urls.of("sections", id),
             FlashMessage.REPORT_SECTION_REQUESTED);
   }
 
-  private SectionFlow.Saver<PeriodReportView> saver(ReportKey key, String id) {
+  private SectionFlow.Saver<PeriodReportView> saver(String id) {
     return (input, options) ->
         periodReportService.execute(
             user(),
-            key,
+            key(),
             new PeriodReportCommand.WriteSection(
                 id, input.text().orElse(""), input.revision(), true),
             options);
   }
 
   /** Suggests the person asked to write the section, or else its usual author. */
-  private Response showEditor(
-      ReportKey key, PeriodReportView report, String id, @Nullable String done) {
+  private Response showEditor(PeriodReportView report, String id) {
     Optional<PersonId> author =
         report
             .section(id)
@@ -249,36 +213,33 @@ public class PeriodReportController extends AbstractController {
             .map(PeriodReportView.Request::author)
             .or(
                 () ->
-                    periodReportService.authors(user(), key, id).stream()
+                    periodReportService.authors(user(), key(), id).stream()
                         .filter(PeriodReportService.Author::suggested)
                         .map(PeriodReportService.Author::person)
                         .findFirst());
-    return editor(key, id, done)
+    return editor(id)
         .show(report, FormData.empty().with(AUTHOR.name(), author.map(PersonId::value).orElse("")));
   }
 
-  private SectionFlow<PeriodReportView> editor(ReportKey key, String id, @Nullable String done) {
+  private SectionFlow<PeriodReportView> editor(String id) {
     return new SectionFlow<>(
         report -> PeriodEditorPage.editor(report, id).with(challenges(report)),
         report ->
             new FormPage(
                 "periodreports/editor.vm",
-                layout(report, done),
-                PeriodEditorPage.of(report, id, periodReportService.authors(user(), key, id))
+                layout(report),
+                PeriodEditorPage.of(report, id, periodReportService.authors(user(), key(), id))
                     .with(challenges(report))));
   }
 
-  private FormPage reportPage(PeriodReportView report, @Nullable String done) {
+  private FormPage reportPage(PeriodReportView report) {
     return new FormPage(
-        "periodreports/report.vm",
-        layout(report, done),
-        PeriodReportPage.of(report, challenges(report)));
+        "periodreports/report.vm", layout(report), PeriodReportPage.of(report, challenges(report)));
   }
 
-  private Page layout(PeriodReportView report, @Nullable String done) {
+  private Page layout(PeriodReportView report) {
     return Page.of(report.caller(), MenuSection.BUSINESS, report.title())
-        .withBreadcrumbs(reports())
-        .withBanner(FlashMessage.textFor(done));
+        .withBreadcrumbs(reports());
   }
 
   private Page subpage(PeriodReportView report, String title) {
@@ -290,11 +251,15 @@ public class PeriodReportController extends AbstractController {
     return Link.to("Reports", Urls.of("p", partnership, "reports"));
   }
 
-  private String url(ReportKey key) {
-    return Urls.of("p", partnership, "reports", key.type(), key.period());
+  private ReportKey key() {
+    return new ReportKey(type, period);
   }
 
-  private PeriodReportView open(ReportKey key) {
-    return periodReportService.view(user(), key).orElseThrow(NotFoundException::new);
+  private String url(ReportKey report) {
+    return Urls.of("p", partnership, "reports", report.type(), report.period());
+  }
+
+  private PeriodReportView open() {
+    return found(periodReportService.view(user(), key()));
   }
 }

@@ -1,12 +1,8 @@
 package org.candour.web.reviews.commission;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -20,9 +16,8 @@ import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
-import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -35,13 +30,9 @@ import org.candour.web.people.InvitationLinkPage;
  * the reviewer, the Overview.
  */
 @Path("p/{partnership}/cases/{reference}/reviewer")
-@Controller
-@RequestScoped
-public class ReviewerController extends AbstractController {
-  @Inject NextTask nextTask;
+public class ReviewerController extends AbstractTaskController {
   @Inject CommissionService commissionService;
   @Inject EmailAvailability email;
-  @Inject HttpServletRequest request;
 
   /** The form to show or submit. */
   @QueryParam("form")
@@ -50,7 +41,7 @@ public class ReviewerController extends AbstractController {
 
   @QueryParam("review")
   @DefaultValue("")
-  String review = "";
+  String selectedReview = "";
 
   @QueryParam("entry")
   @DefaultValue("")
@@ -81,9 +72,7 @@ public class ReviewerController extends AbstractController {
           PageResponses.redirectTo(ReviewerPanel.url(view), FlashMessage.FORM_UNAVAILABLE));
     }
     ReviewerSelection selection = found.get();
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow(selection, data)
                 .submit(
@@ -100,7 +89,7 @@ public class ReviewerController extends AbstractController {
     if (action.isEmpty()) {
       return Optional.empty();
     }
-    return view.review(review)
+    return view.review(selectedReview)
         .map(found -> new ReviewerSelection(action.get(), view, found, entry))
         .filter(ReviewerSelection::isAvailable);
   }
@@ -147,6 +136,6 @@ public class ReviewerController extends AbstractController {
   }
 
   private CommissionView open() {
-    return commissionService.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(commissionService.view(user(), reference));
   }
 }

@@ -2,11 +2,8 @@ package org.candour.web.reviews.documents;
 
 import static org.candour.web.common.form.QuestionControls.numberOrZero;
 
-import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -25,10 +22,9 @@ import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.NextTask;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
@@ -40,9 +36,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The page of one document, on which a draft is circulated, commented on and answered. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/documents/{document}")
-@Controller
-@RequestScoped
-public class DocumentController extends AbstractController {
+public class DocumentController extends AbstractTaskController {
   private static final Control<List<String>> BODIES =
       Control.checkboxes("bodies").required("Select who should comment");
   private static final Control<LocalDate> CLOSES =
@@ -54,11 +48,7 @@ public class DocumentController extends AbstractController {
   private static final Control<String> WHERE = Control.text("where");
   private static final Control<String> TEXT = Control.text("text");
 
-  @Inject NextTask nextTask;
   @Inject DocumentService documentService;
-
-  @PathParam("review")
-  String review = "";
 
   @PathParam("document")
   String document = "";
@@ -90,9 +80,7 @@ public class DocumentController extends AbstractController {
                 BODIES.get(data),
                 CLOSES.get(data),
                 MESSAGE.find(data).orElse(""));
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow.controls(BODIES, CLOSES)
                 .refusalAt(CommentEvent.DraftCirculated.MESSAGE, MESSAGE.name())
@@ -113,9 +101,7 @@ public class DocumentController extends AbstractController {
         () ->
             new CommentCommand.AnswerComment(
                 review, document, comment, accepted.get(data), reply.find(data).orElse(""));
-    return nextTask.after(
-        user(),
-        reference,
+    return thenNextTask(
         () ->
             flow.controls(accepted)
                 .refusalAt(CommentEvent.CommentAnswered.REPLY, reply.name())
@@ -145,7 +131,7 @@ public class DocumentController extends AbstractController {
                 .submit(
                     data, options -> execute(command, options), after -> redirect(after, message));
     // Someone who has made one comment may have more.
-    return noComments ? nextTask.after(user(), reference, send) : send.get();
+    return noComments ? thenNextTask(send) : send.get();
   }
 
   private Outcome<DocumentsView> execute(CommentCommand command, CommandOptions options) {
@@ -167,7 +153,7 @@ public class DocumentController extends AbstractController {
           PageResponses.redirectTo(
               DeclarationLinks.url(view.caller(), reference, url(view.caller()))));
     }
-    DocumentView shown = documents.find(review, document).orElseThrow(NotFoundException::new);
+    DocumentView shown = found(documents.find(review, document));
     List<String> missing = documentService.missingSections(documents, shown).orElse(List.of());
     DocumentPage page = DocumentPage.of(documents, shown, missing, form.value("version"));
     return new FormPage("documents/document.vm", CaseHeader.subpage(view, page.name()), page);
@@ -178,6 +164,6 @@ public class DocumentController extends AbstractController {
   }
 
   private DocumentsView open() {
-    return documentService.view(user(), reference).orElseThrow(NotFoundException::new);
+    return found(documentService.view(user(), reference));
   }
 }
