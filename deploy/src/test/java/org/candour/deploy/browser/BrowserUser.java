@@ -119,10 +119,6 @@ public record BrowserUser(Page page, String partnership) {
     page.locator("main [name='" + name + "-year']").fill(Integer.toString(day.getYear()));
   }
 
-  public void facts(Map<String, String> facts) {
-    facts.forEach((id, value) -> answer("fact-" + id, value));
-  }
-
   /** Answers all remaining questions with the first option or a few words. */
   public void answersTheRest() {
     LocalDate day = weekdaysAgo(20);

@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,10 +25,10 @@ class NewPartnershipIT extends BrowserTest {
     return robin;
   }
 
-  private static String opened(BrowserUser robin, String name, AtomicInteger fields) {
+  private static String opened(BrowserUser robin, String name) {
     robin.page().navigate("/operator/partnerships/open");
-    fill(robin.page(), "name", name, fields);
-    fill(robin.page(), "person", "Jo Hartley", fields);
+    robin.answer("name", name);
+    robin.answer("person", "Jo Hartley");
     for (Map.Entry<String, String> field :
         Map.of("region", "england-and-wales", "covers", "children", "agency", "council")
             .entrySet()) {
@@ -40,33 +38,23 @@ class NewPartnershipIT extends BrowserTest {
               .locator("input[name='" + field.getKey() + "'][value='" + field.getValue() + "']");
       if (choice.count() > 0) { // a choice with only one option is not asked
         choice.check(FORCED);
-        fields.incrementAndGet();
       }
     }
     robin.press("Create the partnership");
     return robin.page().locator("#link").innerText();
   }
 
-  private static void fill(Page page, String field, String value, AtomicInteger fields) {
-    page.locator("[name='" + field + "']").fill(value);
-    fields.incrementAndGet();
-  }
-
   @Test
   void is_usable_immediately() {
-    long begin = System.nanoTime();
-    AtomicInteger pages = new AtomicInteger();
-    AtomicInteger fields = new AtomicInteger();
+
     Page robins = page();
     Page jos = page();
-    for (Page page : new Page[] {robins, jos}) {
-      page.onFrameNavigated(frame -> pages.incrementAndGet());
-    }
+
     String name = "Ashmere " + UUID.randomUUID().toString().substring(0, 8);
     BrowserUser robin = operator(robins);
     robin.assertShows("You cannot see their cases or people");
     assertAccessible(robins);
-    String link = opened(robin, name, fields);
+    String link = opened(robin, name);
     assertAccessible(robins);
     screenshot(robins, "new-partnership-link");
 
@@ -83,17 +71,9 @@ class NewPartnershipIT extends BrowserTest {
     jos.locator("main a[href*='/refer/rapid-review']").first().click();
     Map<String, String> answers =
         Map.of("agency", "council", "fact-abuse", "suspected", "fact-died", "yes");
-    fields.addAndGet(answers.size());
+
     new ReferralDriver(jo, answers, jo::press).send();
     jo.assertShows("The review has started");
-    System.out.println(
-        String.format(
-            Locale.UK,
-            "From “Create a partnership” to its first referral: %d pages, %d fields, %.0f"
-                + " seconds",
-            pages.get(),
-            fields.get(),
-            (System.nanoTime() - begin) / 1e9));
 
     Page again = page();
     assertEquals(410, again.navigate(link).status());
@@ -107,7 +87,7 @@ class NewPartnershipIT extends BrowserTest {
   void is_closed_and_opened_again_by_the_operator() {
     String name = "Closeford " + UUID.randomUUID().toString().substring(0, 8);
     BrowserUser robin = operator(page());
-    String link = opened(robin, name, new AtomicInteger());
+    String link = opened(robin, name);
     Page jos = page();
     BrowserUser jo = new BrowserUser(jos, "");
     jo.signInAs("Jo Hartley");

@@ -78,6 +78,30 @@ class PagesIT extends AbstractPageSweep {
     checkAll("/sessions", "/p/mk-together/people/retention?who=tom-ferris");
   }
 
+  @Test
+  void that_change_a_case_or_a_person_are_accessible_and_suit_a_phone() {
+    String aCase = demoCase(signedIn("mk-together", "Grace Adeyemi"), "Kayla Brennan");
+    Stream.of(
+            "/family",
+            "/family/add",
+            "/family/list",
+            "/history/2/correct",
+            "/reviews/open",
+            "/reviews/review-1/agencies",
+            "/reviews/review-1/report",
+            "/set-aside")
+        .forEach(path -> check(aCase + path));
+    String item = links(aCase + "/meetings", "main a[href*='/items/']").findFirst().orElseThrow();
+    Stream.of("/move", "/call-off").forEach(path -> check(item.replaceFirst("/items/.*", path)));
+    Stream.of(
+            "/letterhead",
+            "/people/name",
+            "/people/history",
+            "/people/person?who=tom-ferris",
+            "/people/appoint?who=tom-ferris")
+        .forEach(path -> check("/p/mk-together" + path));
+  }
+
   private List<String> urls(String base) {
     List<String> all = new ArrayList<>();
     OF_A_PARTNERSHIP.forEach(path -> all.add(base + path));

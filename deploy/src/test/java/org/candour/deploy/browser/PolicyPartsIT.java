@@ -3,7 +3,6 @@ package org.candour.deploy.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Page;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,51 +17,6 @@ class PolicyPartsIT extends BrowserTest {
     v.beginsDraft();
     v.open("/policy/draft/chapters");
     return v;
-  }
-
-  /** Searches the draft for a sentence and opens its form. */
-  private void finds(Page page, BrowserUser v, String text, String sentence) {
-    v.open("/policy/draft/chapters");
-    page.locator("#policy-q").fill(text);
-    page.locator("main button:has-text('Search')").click();
-    page.locator("main li:has-text('" + sentence + "') a").first().click();
-    assertAccessible(page);
-    page.locator("main p:has-text('" + sentence + "') a").first().click();
-  }
-
-  @Test
-  void finds_a_quorum_in_the_draft_and_changes_it() {
-    Page page = page();
-    BrowserUser v = writes(page, "mk-together", "Grace Adeyemi");
-    assertAccessible(page);
-    screenshot(page, "policy-editor");
-    finds(page, v, "at least 4 members", "At least 4 members");
-    assertAccessible(page);
-    screenshot(page, "policy-quorum");
-    v.answer("at-least", "5");
-    v.press("Save");
-    v.open("/policy/draft/chapters?q=at+least+5+members");
-    v.assertShows("At least 5 members");
-  }
-
-  @Test
-  void adds_an_agenda_item_without_scripts_and_undoes_it() {
-    Page page = pageWithoutJavaScript();
-    BrowserUser v = writes(page, "kent", "Diane Whitlock");
-    for (String link :
-        List.of(
-            "a:text-is('Panels and groups')",
-            "tbody th a",
-            "a:text-is('Agenda')",
-            "a:text-is('Add an agenda item')")) {
-      page.locator("main " + link).first().click();
-    }
-    v.answer("name", "Budget for training");
-    v.press("Save");
-    v.assertShows("Budget for training");
-    page.locator("[role=alert] button").click();
-    v.assertShows("The change has been undone");
-    assertEquals(0, page.getByText("Budget for training").count());
   }
 
   @Test

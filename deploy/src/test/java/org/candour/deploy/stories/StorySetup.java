@@ -28,13 +28,6 @@ final class StorySetup {
     return aCase;
   }
 
-  /** The panel meets today and agrees unanimously on this option. Ends on the meeting's page. */
-  static String decided(BrowserUser unit, String aCase, String option) {
-    String meeting = unit.schedulesMeeting(aCase, "recommendation");
-    decides(unit, meeting, option);
-    return meeting;
-  }
-
   /** The panel agrees unanimously on this option at the given meeting. */
   static void decides(BrowserUser unit, String meeting, String option) {
     unit.arrive(meeting, "helen-marsh", "susan-bright", "tom-ferris");

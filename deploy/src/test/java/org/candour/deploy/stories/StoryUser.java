@@ -89,11 +89,6 @@ final class StoryUser {
     follows(section);
   }
 
-  /** Opens a tab of the case that is on the page. */
-  void opensTab(String tab) {
-    navigates(() -> link(page.locator("nav[aria-label='This case']"), tab).click());
-  }
-
   void follows(String link) {
     navigates(() -> link(page.locator("main"), link).click());
   }
