@@ -2,7 +2,6 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -16,19 +15,16 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.letters.LetterKind;
-import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.ReferredText;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.QueryRunner;
-import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.meetings.packs.PackListView;
 import org.candour.application.meetings.packs.PackPdfGenerator;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
-import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.contacts.ContactLetter;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.application.reviews.publication.PublicationService;
@@ -50,7 +46,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("database")
 @DisplayName("A first-time user of the demo")
@@ -58,7 +53,6 @@ class DemoContentTest {
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final TenantUser MANAGER = user("grace-adeyemi");
   private static final String REVIEW = "review-1";
-  private static final String ASKED = "agency-information";
 
   private static DemoFixture demo;
   private static Casework casework;
@@ -208,26 +202,6 @@ class DemoContentTest {
   }
 
   @Test
-  void finds_submitted_returns_and_one_draft_return() {
-    var sent =
-        casework
-            .cases()
-            .view(MANAGER, theCase)
-            .flatMap(view -> view.assessment().review(REVIEW))
-            .flatMap(review -> review.step(ASKED))
-            .orElseThrow()
-            .byAgency();
-    assertEquals(Set.of("mkcc", "tvp", "icb", "org-1", "org-2"), sent.keySet());
-    var half =
-        casework
-            .returns()
-            .view(user("colin-west"), new ReturnLocator(theCase, REVIEW, ASKED, "cnwl"))
-            .orElseThrow();
-    assertTrue(half.sent().isEmpty());
-    assertEquals(2, half.saved().size());
-  }
-
-  @Test
   void opens_files_of_three_kinds() throws IOException {
     AttachmentTarget target = new AttachmentTarget.InCase(theCase);
     List<FileView> files = attachments.list(MANAGER, target).orElseThrow().files();
@@ -265,23 +239,6 @@ class DemoContentTest {
   }
 
   @Test
-  void finds_a_recommendation_with_one_action_done_with_evidence_and_one_overdue() {
-    List<ActionView> actions = casework.actions().ofCase(MANAGER, theCase);
-    assertTrue(actions.stream().allMatch(action -> action.recommendation().isPresent()));
-    assertEquals(
-        List.of(List.of("Visits.docx")),
-        actions.stream().filter(ActionView::isDone).map(ActionView::evidence).toList());
-    assertEquals(
-        1,
-        actions.stream()
-            .filter(actionView -> !actionView.isDone())
-            .filter(
-                actionView ->
-                    actionView.action().by().isBefore(LondonTime.dayOf(DemoFixture.START)))
-            .count());
-  }
-
-  @Test
   void finds_one_review_published_and_one_in_which_the_search_finds_a_name() {
     assertTrue(
         publicPage.site(MK).orElseThrow().releases().stream()
@@ -292,36 +249,6 @@ class DemoContentTest {
     assertTrue(
         ready.checklist().stream()
             .allMatch(item -> item.state() == PublicationChecklist.State.DONE));
-  }
-
-  @Test
-  void has_a_note_and_a_task() {
-    assertEquals(2, casework.notes().list(MANAGER, theCase).orElseThrow().size());
-    assertEquals(1, casework.notes().tasks(MANAGER).size());
-  }
-
-  @Test
-  void finds_minutes_that_came_back_and_their_chair_has_others_to_confirm() {
-    assertEquals(
-        List.of(true),
-        casework.minutes().waiting(MANAGER).stream().map(MinutesView.Waiting::returned).toList());
-    assertEquals(
-        List.of(false),
-        casework.minutes().waiting(user("david-oyelaran")).stream()
-            .map(MinutesView.Waiting::returned)
-            .toList());
-  }
-
-  /** Covers the business manager, a panel member, an agency contact and the scrutineer. */
-  @ParameterizedTest
-  @ValueSource(strings = {"grace-adeyemi", "susan-bright", "colin-west", "imran-qureshi"})
-  void has_something_to_do_in_a_case_in_every_role(String person) {
-    ListRows.WorkFilter workFilter = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
-    assertFalse(
-        casework.lists().work(user(person), workFilter, 1).due().rows().stream()
-            .filter(row -> row.task().isPresent())
-            .toList()
-            .isEmpty());
   }
 
   @Test

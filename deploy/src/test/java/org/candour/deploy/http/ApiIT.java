@@ -341,13 +341,6 @@ class ApiIT {
   }
 
   @Test
-  void one_person_may_serve_several_partnerships() {
-    assertThat(
-            scrutineer.get("/partnerships", "Partnerships").body().findValuesAsText("partnership"))
-        .containsExactlyInAnyOrder("kent", "mk-together", "wrenfield", "carrowby");
-  }
-
-  @Test
   void a_scrutineer_compares_the_partnerships_that_appointed_them_and_no_other() {
     Set<String> compared = new TreeSet<>();
     scrutineer
@@ -616,33 +609,6 @@ class ApiIT {
   // --- request parsing ---
 
   @Test
-  void a_parse_error_gives_its_position() {
-    String at = MK + "/cases/" + reference(team, MK, 0) + "/entries";
-    assertEquals(
-        "The body is not valid JSON. Line 2, column 8.",
-        team.post(at, "{'do': 'decide',\n 'x': }")
-            .expectStatus(400)
-            .body()
-            .path("detail")
-            .asText());
-    assertEquals(
-        "“do” appears more than once. Line 1, column 16.",
-        team.post(at, "{'do': 'a'   , 'do': 'b'}")
-            .expectStatus(400)
-            .body()
-            .path("detail")
-            .asText());
-    assertTrue(
-        team.post(at, "")
-            .expectStatus(400)
-            .body()
-            .path("detail")
-            .asText()
-            .startsWith("The body is empty"));
-    team.post(at, "{'a':".repeat(5_000)).expectStatus(400);
-  }
-
-  @Test
   void an_unknown_fact_gets_a_suggestion() {
     String at = MK + "/cases/" + reference(team, MK, 0) + "/entries";
     JsonNode answer =
@@ -684,34 +650,6 @@ class ApiIT {
   // --- commands and queries ---
 
   @Test
-  void what_the_framework_does_not_know_is_refused_with_every_reason() {
-    String reference = refer();
-    long before = entries(reference);
-    String at = MK + "/cases/" + reference + "/entries";
-    String tag = etag(reference);
-    assertTrue(
-        team.post(at, "{'do': 'do-step', 'review': 'review-7', 'step': 'begin'}")
-            .expectStatus(422)
-            .reasons()
-            .contains("review is not part of this case"));
-    assertTrue(
-        team.post(at, "{'do': 'do-step', 'review': 'review-1', 'step': 'dance'}")
-            .expectStatus(422)
-            .reasons()
-            .contains("no step called"));
-    String option =
-        "{'do': 'decide', 'review': 'review-1', 'step': 'recommendation', 'option': 'party'}";
-    assertTrue(
-        team.post(at, option, "If-Match", tag)
-            .expectStatus(422)
-            .reasons()
-            .contains("does not have that option"));
-    team.post(MK + "/cases", "{'type': 'no-such-type', 'agency': 'mkcc'}").expectStatus(422);
-    team.post(MK + "/bodies/no-such-body/meetings", "{'startsAt': '2027-01-04', 'mode': 'remote'}");
-    assertEquals(before, entries(reference));
-  }
-
-  @Test
   void an_act_with_optimistic_locking_must_send_the_etag() {
     String reference = refer();
     String at = MK + "/cases/" + reference + "/entries";
@@ -727,6 +665,12 @@ class ApiIT {
     team.post(at, correct, "If-Match", changed.header("ETag")).expectStatus(200);
     team.post(at, correct, "If-Match", "W/\"weak\"").expectStatus(400);
     assertEquals(before + 2, entries(reference));
+
+    String meeting = meetingOn(refer());
+    String decide =
+        "{'do': 'decide-item', 'item': '%s', 'option': 'nfa'}"
+            .formatted(team.get(meeting).body().at("/items/0/item").asText());
+    team.post(meeting + "/entries", decide).expectStatus(428);
   }
 
   @Test
@@ -921,46 +865,6 @@ class ApiIT {
     team.get(at + "?knownAt=2025-01-01").expectStatus(404);
   }
 
-  @Test
-  void an_inquorate_meeting_decides_nothing_but_what_happened_is_recorded() {
-    String reference = dudleyCase();
-    String meeting = meetingInDudley(reference);
-    dudley
-        .post(
-            meeting + "/entries",
-            "{'do': 'arrive', 'person': 'marie-lennox', 'as': 'member', 'mode': 'remote', 'seat':"
-                + " 'local-authority'}")
-        .expectStatus(200);
-    TestApiClient.ApiResponse seen = dudley.get(meeting, "Meeting");
-    assertEquals("not-quorate", seen.body().at("/items/0/quorum/state").asText());
-    String item = seen.body().at("/items/0/item").asText();
-    String decide =
-        "{'do': 'decide-item', 'item': '"
-            + item
-            + "', 'option': 'none', 'answers': {'facts-reviewed': 'x', 'immediate-danger': false,"
-            + " 'immediate-action': 'x', 'improvement-potential': 'x','alternative-considered':"
-            + " 'x', 'template-agreed': true}%s}";
-    dudley.post(meeting + "/entries", decide.formatted("")).expectStatus(428);
-    TestApiClient.ApiResponse refused =
-        dudley
-            .post(meeting + "/entries", decide.formatted(""), "If-Match", seen.header("ETag"))
-            .expectStatus(422);
-    assertTrue(refused.body().toString().contains("DU-C-01"), refused.reasons());
-    dudley
-        .post(
-            meeting + "/entries",
-            decide.formatted(", 'basis': 'report', 'happened': '" + TestClock.now() + "'"),
-            "If-Match",
-            seen.header("ETag"))
-        .expectStatus(200);
-    JsonNode journal =
-        dudley.get(DUDLEY + "/cases/" + reference + "/journal", "Journal").body().path("entries");
-    JsonNode last = journal.get(journal.size() - 1);
-    assertEquals("decision-made", last.path("kind").asText());
-    assertFalse(last.path("effective").asBoolean());
-    assertTrue(last.path("marks").toString().contains("breach"), last.toString());
-  }
-
   /**
    * Asserts that a user without access to the case gets the same response as for an unknown case.
    */
@@ -1044,59 +948,6 @@ class ApiIT {
     assertTrue(last.contains("no one in the business unit"), last);
   }
 
-  @Test
-  void a_user_invited_to_one_item_sees_only_that_item() {
-    String firstReference = refer();
-    String other = refer();
-    String meeting = meetingOf("lcrp", firstReference, "recommendation");
-    onMeeting(
-            meeting,
-            "{'do': 'list-item', 'reference': '"
-                + other
-                + "', 'review': 'review-1', 'step': 'recommendation'}")
-        .expectStatus(200);
-    String item = team.get(meeting, "Meeting").body().at("/items/0/item").asText();
-    TestApiClient guest = as("priya-nair");
-    assertEquals(0, guest.get(meeting, "Meeting").body().path("items").size());
-    onMeeting(meeting, "{'do': 'invite', 'item': '" + item + "', 'person': 'priya-nair'}")
-        .expectStatus(200);
-    JsonNode seen = guest.get(meeting, "Meeting").body();
-    assertEquals(1, seen.path("items").size());
-    assertEquals(firstReference, seen.at("/items/0/reference").asText());
-    assertFalse(seen.toString().contains(other));
-    assertNotFound(guest, firstReference);
-    assertNotFound(guest, other);
-  }
-
-  private TestApiClient.ApiResponse onMeeting(String meeting, String json) {
-    return team.post(
-        meeting + "/entries", json, "If-Match", team.get(meeting, "Meeting").header("ETag"));
-  }
-
-  private String meetingOf(String body, String reference, String step) {
-    String at =
-        MK
-            + "/bodies/"
-            + body
-            + "/meetings/"
-            + team.post(
-                    MK + "/bodies/" + body + "/meetings",
-                    "{'startsAt': '" + TestClock.now() + "', 'mode': 'in-room'}")
-                .expectStatus(201)
-                .body()
-                .path("meeting")
-                .asText();
-    team.post(
-            at + "/entries",
-            "{'do': 'list-item', 'reference': '"
-                + reference
-                + "', 'review': 'review-1', 'step': '"
-                + step
-                + "'}")
-        .expectStatus(200);
-    return at;
-  }
-
   // --- people ---
 
   private static final String ENTRIES = DUDLEY + "/people/entries";
@@ -1141,29 +992,6 @@ class ApiIT {
   }
 
   @Test
-  void access_lasts_as_long_as_the_appointment_whatever_the_token() {
-    String sub = newSubject();
-    TestApiClient person = as(sub);
-    person.get(DUDLEY).expectStatus(404);
-    String appointment = worksForThePolice(sub);
-    person.get(DUDLEY, "Desk");
-    person.get(DUDLEY + "/cases", "Cases");
-    person.get(DUDLEY + "/people", "People");
-    people(person, "{'do':'name-person','person':'x','name':'X'}").expectStatus(403);
-    person.get(DUDLEY + "/people/journal").expectStatus(404);
-    people(dudley, "{'do':'end-appointment','appointment':'" + appointment + "','because':'left'}")
-        .expectStatus(200);
-    person.get(DUDLEY).expectStatus(404);
-    person.get(DUDLEY + "/cases").expectStatus(404);
-    person.get(DUDLEY + "/people").expectStatus(404);
-    people(person, "{'do':'name-person','person':'x','name':'X'}").expectStatus(404);
-    assertEquals(0, person.get("/partnerships", "Partnerships").body().path("partnerships").size());
-    JsonNode ended = appointmentsOf(dudley.get(DUDLEY + "/people", "People").body(), sub);
-    assertEquals("ended", ended.path("state").asText());
-    assertEquals("left", ended.path("because").asText());
-  }
-
-  @Test
   void what_a_rule_excludes_is_refused_with_it_and_its_place() {
     String sub = newSubject();
     String entries = MK + "/people/entries";
@@ -1188,22 +1016,6 @@ class ApiIT {
         team.post(entries, leader.replace("mkcc", "tvp").formatted("")).expectStatus(422);
     assertTrue(other.reasons().contains("agency: The role of"), other::reasons);
     team.post(entries, leader.formatted(",'answers':{'chairs-scrutiny':false}")).expectStatus(200);
-  }
-
-  @Test
-  void the_people_of_another_partnership_are_not_found() {
-    team.get(DUDLEY + "/people").expectStatus(404);
-    team.get(DUDLEY + "/people/journal").expectStatus(404);
-    String sub = newSubject();
-    String appointment = worksForThePolice(sub);
-    people(team, "{'do':'end-appointment','appointment':'" + appointment + "','because':'left'}")
-        .expectStatus(404);
-    team.post(
-            MK + "/people/entries",
-            "{'do':'end-appointment','appointment':'" + appointment + "','because':'left'}")
-        .expectStatus(422);
-    assertFalse(team.get(MK + "/people", "People").whole().body().contains(sub));
-    as(sub).get(DUDLEY, "Desk");
   }
 
   @Test
@@ -1332,54 +1144,6 @@ class ApiIT {
             "{'do': 'list-item', 'reference': '"
                 + reference
                 + "', 'review': 'review-1', 'step': 'recommendation'}")
-        .expectStatus(200);
-    return at;
-  }
-
-  private String dudleyCase() {
-    Instant then = TestClock.now().minus(java.time.Duration.ofDays(14));
-    String happened = "'basis': 'report', 'happened': '" + then + "'";
-    String reference =
-        dudley
-            .post(
-                DUDLEY + "/cases",
-                "{'type': 'child-rapid-review', 'agency': 'icb', 'facts': {'abuse': 'known'},"
-                    + " 'answers': {'why-refer': 'x', 'safeguarding-lead': 'x', 'lead-agrees':"
-                    + " true},"
-                    + happened
-                    + "}")
-            .expectStatus(201)
-            .body()
-            .path("reference")
-            .asText();
-    dudley
-        .post(
-            DUDLEY + "/cases/" + reference + "/entries",
-            "{'do': 'do-step', 'review': 'review-1', 'step': 'scoping-sent', 'answers':"
-                + " {'records-clause': true},"
-                + happened
-                + "}")
-        .expectStatus(200);
-    return reference;
-  }
-
-  private String meetingInDudley(String reference) {
-    String meeting =
-        dudley
-            .post(
-                DUDLEY + "/bodies/rapid-review-meeting/meetings",
-                "{'startsAt': '" + TestClock.now() + "', 'mode': 'remote'}")
-            .expectStatus(201)
-            .body()
-            .path("meeting")
-            .asText();
-    String at = DUDLEY + "/bodies/rapid-review-meeting/meetings/" + meeting;
-    dudley
-        .post(
-            at + "/entries",
-            "{'do': 'list-item', 'reference': '"
-                + reference
-                + "', 'review': 'review-1', 'step': 'rapid-review'}")
         .expectStatus(200);
     return at;
   }

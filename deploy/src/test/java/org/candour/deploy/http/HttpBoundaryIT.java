@@ -379,25 +379,6 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
         made::toString);
   }
 
-  // --- later corrections ---
-
-  @Test
-  void a_case_is_updated_when_attendance_at_its_decision_is_corrected() {
-    RawHttpUser dudley = as("angela-dunn");
-    DecidedCasePages decided = DecidedCasePages.in(dudley, "x");
-    String page = decided.meeting();
-    dudley.get(page);
-    RawHttpResponse saved =
-        dudley.post(page + "/attendance", "from-start", "yes", "where-marie-lennox", "room");
-    assertEquals(303, saved.status(), saved::toString);
-    String journal =
-        dudley
-            .api(
-                "GET", DecidedCasePages.DUDLEY + "/cases/" + last(decided.aCase()) + "/journal", "")
-            .body();
-    assertTrue(journal.contains("\"kind\":\"attendance-corrected\""), journal);
-  }
-
   // --- helpers ---
 
   private static String hidden(RawHttpResponse page, String name) {

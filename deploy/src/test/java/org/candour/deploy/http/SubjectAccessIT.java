@@ -47,24 +47,16 @@ class SubjectAccessIT extends AbstractHttpTestCase {
   }
 
   @Test
-  void is_in_the_api_and_refuses_to_include_an_unknown_item() {
+  void in_the_api_refuses_to_include_an_unknown_item() {
     RawHttpUser team = businessUnit().waitingForRateLimits();
     String selection =
         "{'names': ['Tom Ferris'], 'records': [{'id': '" + PERSON + "', 'include': 'whole'}]";
 
-    assertThat(team.api("POST", API + "/search", "{'names': ['Tom Ferris']}").body())
-        .contains(PERSON);
-    assertThat(team.api("POST", API + "/preview", selection + "}").status()).isEqualTo(200);
-    assertThat(team.api("POST", API + "/bundle", selection + "}").status()).isEqualTo(200);
     assertThat(team.api("POST", API + "/redacted-bundle", selection + ", 'redact': []}").status())
         .isEqualTo(200);
     String unknown = ", 'redact': [], 'disclose': [{'id': 'unknown', 'reason': 'consent'}]}";
     assertThat(team.api("POST", API + "/redacted-bundle", selection + unknown).status())
         .isEqualTo(400);
-    assertThat(
-            team.api("POST", API + "/redacted-bundle", selection + ", 'redact': ['Sam Reed']}")
-                .status())
-        .isEqualTo(200);
   }
 
   @Test

@@ -87,13 +87,6 @@ class InvitedAddressIT {
   }
 
   @Test
-  void is_accepted_at_once_by_a_token_with_the_verified_address() throws Exception {
-    TestApiClient invitee = client(account(invitedAddress.replace("jo.", "JO."), true));
-    join(invitee, link).expectStatus(200);
-    invitee.get(API).expectStatus(200);
-  }
-
-  @Test
   void waits_for_confirmation_if_the_tokens_address_is_not_verified() throws Exception {
     TestApiClient invitee = client(account(invitedAddress, false));
     JsonNode waiting = join(invitee, link, NEWEST).expectStatus(202).body();

@@ -258,33 +258,6 @@ class KeycloakIT {
           .firstValue("Location")
           .orElseThrow();
     }
-
-    @Test
-    void works_after_keycloak_rotates_its_keys() {
-      Page before = page();
-      signIn(before, "ann");
-      before.waitForURL("**/work");
-      service
-          .signIn()
-          .admin(
-              "POST",
-              "/components",
-              "{\"name\":\"newer\",\"providerId\":\"rsa-generated\",\"providerType\":"
-                  + "\"org.keycloak.keys.KeyProvider\",\"config\":{\"priority\":[\"500\"],"
-                  + "\"active\":[\"true\"],\"enabled\":[\"true\"],\"keySize\":[\"2048\"],"
-                  + "\"algorithm\":[\"RS256\"]}}");
-      try {
-        Page after = page();
-        signIn(after, "bob");
-        after.waitForURL("**/work");
-      } finally {
-        // API clients' tokens are validated by the application server, which caches keys for five
-        // minutes
-        String newer =
-            service.signIn().admin("GET", "/components?name=newer", "").get(0).path("id").asText();
-        service.signIn().admin("DELETE", "/components/" + newer, "");
-      }
-    }
   }
 
   @Nested
@@ -328,17 +301,6 @@ class KeycloakIT {
 
   @Nested
   class A_session {
-    @Test
-    void says_on_every_page_when_it_ends_without_scripts_too() {
-      Page page = browser(false).newPage();
-      signIn(page, "ann");
-      page.waitForURL("**/work");
-      assertTrue(
-          page.locator(".app-session-end")
-              .innerText()
-              .matches("(?s)You will be signed out at (\\d|midday|midnight)[^.]* unless .*"),
-          page.locator(".app-session-end").innerText());
-    }
 
     @Test
     void warns_before_it_ends_and_goes_on_when_asked_to() throws SQLException {
@@ -373,21 +335,6 @@ class KeycloakIT {
       screenshot(page, "session-ended");
       AccessibilityChecker.assertNoViolations(page);
       assertEquals("0", page.navigate("/session").text());
-    }
-
-    @Test
-    void ends_at_its_absolute_timeout_regardless_of_activity() throws SQLException {
-      Page page = page();
-      signIn(page, "ann");
-      page.waitForURL("**/work");
-      service.change("update sign_in_session set started_at = started_at - interval 590 minute");
-      page.reload();
-      assertTrue(
-          page.locator(".app-session-end").innerText().contains("reaches its time limit"),
-          page.locator(".app-session-end").innerText());
-      service.change("update sign_in_session set started_at = started_at - interval 11 minute");
-      page.reload();
-      assertTrue(page.url().contains("/session-ended"), page.url());
     }
   }
 

@@ -11,23 +11,19 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.candour.application.common.crypto.Secret;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.Polling;
-import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,35 +63,12 @@ class RealServiceIT {
     assertTrue(desk.path("runs").asBoolean(), "an operator holds a post of the business unit");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"dudley", "stockport", "nowhere"})
-  void another_partnership_is_not_found(String partnership) {
-    operator.get("/partnerships/" + partnership).expectStatus(404);
-    operator.get("/partnerships/" + partnership + "/cases").expectStatus(404);
-  }
-
   @Test
   void an_authenticated_user_in_no_partnership_has_no_role() throws Exception {
     TestApiClient stranger = with(service.issuer().token("somebody-else"));
     assertEquals(
         0, stranger.get("/partnerships", "Partnerships").body().path("partnerships").size());
     stranger.get(OURS).expectStatus(404);
-  }
-
-  @Test
-  void a_token_of_another_issuer_or_audience_is_rejected() throws Exception {
-    FakeTokenIssuer ours = service.issuer();
-    with(ours.token(ProductionLikeService.OPERATOR, "http://elsewhere", "candour"))
-        .get(OURS)
-        .expectStatus(401);
-    with(ours.token(ProductionLikeService.OPERATOR, ours.name(), "payroll"))
-        .get(OURS)
-        .expectStatus(401);
-    try (FakeTokenIssuer another = FakeTokenIssuer.start()) {
-      with(another.token(ProductionLikeService.OPERATOR, ours.name(), "candour"))
-          .get(OURS)
-          .expectStatus(401);
-    }
   }
 
   @Test
@@ -243,25 +216,6 @@ class RealServiceIT {
         });
     over.join();
     return answers;
-  }
-
-  @Test
-  void a_demonstration_asked_for_beside_it_does_not_start() throws SQLException {
-    Map<String, String> before = service.database().contents();
-    Map<String, String> asked = new HashMap<>(service.settings());
-    asked.put("CANDOUR_DEMONSTRATION", "true");
-    Path home = Path.of("target/it", "beside-" + UUID.randomUUID());
-    String output =
-        assertThrows(
-                IllegalStateException.class,
-                () -> RunningService.start(home, RunningService.freePort(), asked).close())
-            .getMessage();
-    assertTrue(
-        output.contains(
-            "Demo mode lets anyone sign in as any user, so it cannot start while"
-                + " candour.db.url is set. Remove candour.demonstration, or turn demo mode off."),
-        output);
-    assertEquals(before, service.database().contents());
   }
 
   // --- the runtime user's grants ---

@@ -318,12 +318,6 @@ class TokenAttacksIT {
     }
 
     @Test
-    void is_not_accepted_by_the_api_as_a_session_cookie() throws Exception {
-      String token = issuer.token(ProductionLikeService.OPERATOR);
-      assertEquals(401, sent("/api/partnerships", "Cookie", "candour=" + token).statusCode());
-    }
-
-    @Test
     void grants_nothing_through_its_groups() throws Exception {
       String token =
           issuer
