@@ -48,8 +48,20 @@ final class OptionalControls {
     return !button.attr("type").equals("button");
   }
 
+  /**
+   * Names a control so that it is tried once. Every agency has the same return form. A policy
+   * decides what a form can add, but the other controls are alike in every referral and in every
+   * section of a report.
+   */
   private static String key(Page page, Element control) {
-    return page.url().getPath().replaceFirst("^/p/[^/]+", "").replaceAll("[^/]*[0-9][^/]*", "*")
+    String form =
+        page.url().getPath().replaceFirst("^/p/[^/]+", "").replaceFirst("/return/[^/]+", "/return");
+    if (!List.of("Add", "Remove").contains(verb(control))) {
+      form =
+          form.replaceFirst("^/public/[^/]+", "/public")
+              .replaceFirst("/(refer|sections)/[^/]+", "/$1");
+    }
+    return form.replaceAll("[^/]*[0-9][^/]*", "*")
         + " "
         + (control.text().matches("[0-9]+\\. .*")
             ? "1."

@@ -90,7 +90,7 @@ public final class SimulatedPartnership {
 
   /** Returns the names of the types of review for which a policy takes referrals. */
   public static List<String> reviewTypes(String policy) {
-    return InstallationFixture.TEXTS.framework(ByteString.utf8(policy)).reviews().values().stream()
+    return InstallationFixture.TEXTS.published(ByteString.utf8(policy)).reviews().values().stream()
         .filter(type -> !type.isMatter() && !type.isAssurance() && type.until().isEmpty())
         .map(ReviewType::name)
         .toList();
