@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
@@ -21,6 +22,8 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.dryrun.CaseDifference;
@@ -128,6 +131,37 @@ class CaseVersionMigrationTest {
           List.of("2026-06-10 MET"), verdicts(movedOn("Tue 9 Jun 2026 11:00", shorter, answered)));
       assertEquals(
           List.of("2026-06-09 OPEN"), verdicts(movedOn("Tue 9 Jun 2026 11:00", shorter, story)));
+    }
+
+    @Test
+    void so_a_new_step_waits_from_the_move_and_is_not_in_the_type_of_an_earlier_day() {
+      ReviewType type = PathwayFixtures.rapidReview(10);
+      Step added =
+          new Step.Decision(
+              "added",
+              "Added",
+              type.rule(),
+              StepGuard.none(),
+              List.of(),
+              PathwayFixtures.PANEL,
+              List.of(),
+              List.of(DecisionFixtures.option("yes")),
+              Optional.empty(),
+              false);
+      List<Step> steps = Stream.concat(type.steps().stream(), Stream.of(added)).toList();
+      CaseScenario after =
+          movedOn("Tue 9 Jun 2026 11:00", PathwayFixtures.with(type, steps), story);
+
+      assertEquals(
+          LocalDate.of(2026, 6, 9), after.assessment().reviews().get(0).waitingSince(added, ""));
+      assertEquals(
+          Optional.empty(),
+          after
+              .caseFile()
+              .frameworks()
+              .reviewType(type.id(), LocalDate.of(2026, 6, 1))
+              .orElseThrow()
+              .step("added"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.learning.Themes;
 import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ReviewType;
 
 /**
  * All published versions of a partnership's framework. Two take effect on the same day only if the
@@ -85,6 +86,14 @@ public record FrameworkHistory(
                 goLive
                     .filter(live -> day.isAfter(live.minusYears(YEARS_COVERED)))
                     .flatMap(this::latestBy));
+  }
+
+  /** Returns a review type as it last stood by a day or, failing that, as it first did. */
+  public Optional<ReviewType> reviewType(String id, LocalDate day) {
+    return versions.stream()
+        .filter(version -> version.reviews().containsKey(id))
+        .reduce((earlier, later) -> later.inForceFrom().isAfter(day) ? earlier : later)
+        .map(version -> version.reviews().get(id));
   }
 
   /** Returns the day since which every version up to a day has required a body to meet. */

@@ -44,6 +44,14 @@ record AnchorResolver(
     return new AnchorResolver(index, facts, review, calendar, steps, asked);
   }
 
+  /** Returns a copy in which a sent-back decision, and the answer that sent it, have no date. */
+  AnchorResolver withoutSentBack() {
+    Function<String, StepStatus> standing =
+        steps.andThen(
+            step -> step.state() == State.RETURNED ? step.with(StepStatus.Result.NONE) : step);
+    return new AnchorResolver(index, facts, review, calendar, standing, request);
+  }
+
   @Override
   public Optional<Anchored> apply(DeadlineAnchor anchor) {
     if (anchor instanceof DeadlineAnchor.Request) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
@@ -11,11 +12,17 @@ import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.domain.pathway.WeightedCriterion.Strength;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 
 /** Lists a decision's options, each with the reason, if any, why the case's facts rule it out. */
-public record DecisionOptions(Facts facts) {
+public record DecisionOptions(Facts facts, List<WeightedCriterion> tests) {
+  /** Considers only each option's own condition. */
+  public DecisionOptions(Facts facts) {
+    this(facts, List.of());
+  }
 
   public List<Offer.Choice> of(Step.Decision decision) {
     return decision.options().stream().map(option -> choice(decision, option)).toList();
@@ -31,7 +38,11 @@ public record DecisionOptions(Facts facts) {
         .map(
             option ->
                 dependsOnAnswers(decision, option)
-                    ? new Offer.Choice(option.id(), option.label(), List.of(), note)
+                    ? new Offer.Choice(
+                        option.id(),
+                        option.label(),
+                        List.of(),
+                        flagNote(decision, option).or(() -> note))
                     : choice(decision, option))
         .toList();
   }
@@ -51,14 +62,64 @@ public record DecisionOptions(Facts facts) {
 
   /** Returns an option as it is offered in this case. */
   public Offer.Choice choice(Step.Decision decision, DecisionOption option) {
-    Optional<Reason> reason = unavailableReason(decision, option);
-    return onlyWarns(decision, option)
-        ? new Offer.Choice(
-            option.id(),
-            option.label(),
-            List.of(),
-            reason.map(r -> r.message() + " If you choose it, the decision will be flagged."))
-        : new Offer.Choice(option.id(), option.label(), reason.stream().toList(), Optional.empty());
+    List<Reason> refused = refusal(decision, option).stream().toList();
+    return new Offer.Choice(
+        option.id(),
+        option.label(),
+        refused,
+        refused.isEmpty() ? flagNote(decision, option) : Optional.empty());
+  }
+
+  private Optional<String> flagNote(Step.Decision decision, DecisionOption option) {
+    return warning(decision, option)
+        .map(reason -> reason.message() + " If you choose it, the decision will be flagged.");
+  }
+
+  /** Returns why an option cannot be chosen in this case. */
+  public Optional<Reason> refusal(Step.Decision decision, DecisionOption option) {
+    return onlyWarns(decision, option) ? Optional.empty() : unavailableReason(decision, option);
+  }
+
+  /** Returns why choosing an option would be flagged: its own condition, or else a criterion. */
+  public Optional<Reason> warning(Step.Decision decision, DecisionOption option) {
+    return (onlyWarns(decision, option)
+            ? unavailableReason(decision, option)
+            : Optional.<Reason>empty())
+        .or(
+            () ->
+                opposing(option)
+                    .map(
+                        test ->
+                            Reason.of(
+                                test.rule().at(Enforcement.WARN),
+                                "option",
+                                "“%s” goes against the policy in this case, because “%s” is %s."
+                                    .formatted(
+                                        option.label(),
+                                        test.name(),
+                                        test.strength() == Strength.MUST_MEET
+                                            ? "not met"
+                                            : "met"))));
+  }
+
+  /** National criteria say when a review is required. They never count against holding one. */
+  private Optional<WeightedCriterion> opposing(DecisionOption option) {
+    Optional<WeightedCriterion> mandatory = answered(Strength.MANDATORY, Answer.YES).findFirst();
+    if (mandatory.isPresent() || !option.holdsReview()) {
+      return mandatory.filter(test -> option.concepts().contains("no-further-action"));
+    }
+    return Stream.concat(
+            answered(Strength.MUST_MEET, Answer.NO), answered(Strength.EXCLUDES, Answer.YES))
+        .filter(
+            test -> !test.rule().national() && test.rule().level().compareTo(Enforcement.WARN) <= 0)
+        .findFirst();
+  }
+
+  private Stream<WeightedCriterion> answered(Strength strength, Answer answer) {
+    return tests.stream()
+        .filter(
+            test ->
+                test.strength() == strength && test.criterion().evaluate(facts).answer() == answer);
   }
 
   /** Returns whether the option can be chosen even when its condition does not hold. */
@@ -70,7 +131,7 @@ public record DecisionOptions(Facts facts) {
    * Returns why an option cannot be chosen in this case. An option that depends on an unknown fact
    * is unavailable too, unless its rule only warns.
    */
-  public Optional<Reason> unavailableReason(Step.Decision decision, DecisionOption option) {
+  private Optional<Reason> unavailableReason(Step.Decision decision, DecisionOption option) {
     return option
         .onlyWhen()
         .map(c -> c.evaluate(facts))

@@ -18,6 +18,7 @@ import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
@@ -278,7 +279,17 @@ public record ReviewStatus(
     List<LocalDate> days = new ArrayList<>(List.of(opened.day()));
     Consumer<String> addDayMet =
         id -> step(id).flatMap(StepStatus::met).ifPresent(met -> days.add(met.day()));
-    step.guard().prerequisites().forEach(after -> addDayMet.accept(after.step()));
+    for (StepGuard.After after : step.guard().prerequisites().toList()) {
+      addDayMet.accept(after.step());
+      if (step(after.step()).flatMap(StepStatus::met).isEmpty()) {
+        // It was skipped, so the wait began with whatever came before it.
+        type.steps().stream()
+            .map(Step::id)
+            .filter(id -> type.precedes(id, after.step()))
+            .forEach(addDayMet);
+      }
+    }
+    former.flatMap(was -> was.dayAdded(step.id())).ifPresent(days::add);
     if (step instanceof Step.Endorsement endorsement) {
       addDayMet.accept(endorsement.of());
     }

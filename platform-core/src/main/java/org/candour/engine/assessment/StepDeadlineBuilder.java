@@ -58,7 +58,8 @@ record StepDeadlineBuilder(
           only.filter(finding -> finding.answer() == Answer.NOT_KNOWN)
               .map(StepDeadlineBuilder::undetermined);
       Function<TimeLimitCalculator, Count> counter =
-          calculator -> count(status.step(), limit, calculator, unknown, lastAllowed);
+          calculator ->
+              count(status.step(), limit, calculator.forStep(status), unknown, lastAllowed);
       Count common = counter.apply(clock);
       boolean fromRequest = limit.countsFromRequest();
       Function<String, Count> ofAgency =

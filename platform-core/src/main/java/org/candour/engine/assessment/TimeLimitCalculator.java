@@ -51,6 +51,13 @@ record TimeLimitCalculator(
     return new TimeLimitCalculator(calendar, anchors.withRequest(asked), death);
   }
 
+  /** Returns the calculator for a step. What was sent back starts no clock for one that waits. */
+  TimeLimitCalculator forStep(StepStatus status) {
+    return status.state() == StepStatus.State.WAITS
+        ? new TimeLimitCalculator(calendar, anchors.withoutSentBack(), death)
+        : this;
+  }
+
   CalculatedLimit calculate(TimeLimit limit, Optional<LocalDate> set) {
     TimeLimitShape shape = limit.shape();
     if (shape instanceof TimeLimitShape.Within within) {

@@ -168,6 +168,6 @@ public record VersionMove(ReviewStatus before, KnownEntry move, Instant about) {
         retired.add(was);
       }
     }
-    return new FormerVersion(before, retired);
+    return new FormerVersion(before, retired, move.happened().day());
   }
 }

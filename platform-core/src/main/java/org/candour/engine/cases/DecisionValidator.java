@@ -13,6 +13,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.DecisionOptions;
 import org.candour.engine.assessment.EscalationPosition;
@@ -92,7 +93,7 @@ final class DecisionValidator {
     }
     context.checkTiming(status, result);
     context.checkNotBlocked(decisionMade.review(), status, decisionMade.option(), result);
-    validateOption(decisionMade.option(), step, context, result);
+    validateOption(decisionMade.review(), decisionMade.option(), step, context, result);
     new StepItemsValidator(context, caseFile, result)
         .validate(decisionMade.review(), step, decisionMade.option());
     ReferralValidator.AnswerSetValidator.validateDecision(
@@ -239,7 +240,11 @@ final class DecisionValidator {
   }
 
   static void validateOption(
-      String option, Step.Decision step, CaseContext context, ValidationResult result) {
+      String review,
+      String option,
+      Step.Decision step,
+      CaseContext context,
+      ValidationResult result) {
     Optional<DecisionOption> choice = step.option(option);
     if (choice.isEmpty()) {
       List<String> labels = step.options().stream().map(DecisionOption::label).toList();
@@ -252,15 +257,21 @@ final class DecisionValidator {
                       + String.join(", ", labels)
                       + ".")
               .withRule(step.rule()));
-    } else if (DecisionOptions.onlyWarns(step, choice.get())) {
+    } else {
       // Flags are permanent, so this one leaves out the case details that the reason quotes.
       String flag = "“" + choice.get().label() + "” goes against the policy in this case.";
-      new DecisionOptions(context.assessment().facts())
-          .unavailableReason(step, choice.get())
-          .ifPresent(reason -> result.addViolation(reason, flag));
-    } else {
-      result.addViolation(
-          new DecisionOptions(context.assessment().facts()).unavailableReason(step, choice.get()));
+      Assessment assessment = context.assessment();
+      DecisionOptions options =
+          new DecisionOptions(
+              assessment.facts(), assessment.review(review).orElseThrow().type().tests());
+      options
+          .refusal(step, choice.get())
+          .ifPresentOrElse(
+              result::addViolation,
+              () ->
+                  options
+                      .warning(step, choice.get())
+                      .ifPresent(reason -> result.addViolation(reason, flag)));
     }
   }
 

@@ -163,7 +163,7 @@ final class EndorsementValidator {
             decision -> {
               context.checkNotBlocked(review, decision, option, result);
               DecisionValidator.validateOption(
-                  option, (Step.Decision) decision.step(), context, result);
+                  review, option, (Step.Decision) decision.step(), context, result);
             });
   }
 

@@ -161,7 +161,11 @@ record OfferBuilder(
       offers.add(meeting(status, decision.name()));
     }
     offers.add(
-        offer(Act.DECIDE, status, label, new DecisionOptions(facts).beforeAnswers(decision)));
+        offer(
+            Act.DECIDE,
+            status,
+            label,
+            new DecisionOptions(facts, type.tests()).beforeAnswers(decision)));
     if (decision.escalationPath().isPresent()) {
       offers.add(
           offer(
@@ -276,7 +280,7 @@ record OfferBuilder(
                     .map(owner -> ": with " + owner.name())
                     .orElse(": decision maker not yet known"),
             recipient.isPresent() ? List.of() : List.of(levelOwnerUnknown(status, decision)),
-            new DecisionOptions(facts).beforeAnswers(decision),
+            new DecisionOptions(facts, type.tests()).beforeAnswers(decision),
             applicableQuestions(decision)));
   }
 

@@ -90,8 +90,8 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
     status
         .outcome()
         .flatMap(step::option)
-        .filter(o -> !readsErased(o) && !DecisionOptions.onlyWarns(step, o))
-        .flatMap(o -> new DecisionOptions(index.facts()).unavailableReason(step, o))
+        .filter(o -> !readsErased(o))
+        .flatMap(o -> new DecisionOptions(index.facts()).refusal(step, o))
         .ifPresent(r -> found.add(new Attention(sequence, notValidNow(r))));
     prerequisites.to(step).first().stream()
         .filter(first -> SkippedPrerequisites.skippable(first).isEmpty())

@@ -40,7 +40,8 @@ record SettlementValidator(
     requireOpen(step);
     context.checkTiming(status, result);
     context.checkNotBlocked(settlement.review(), status, settlement.option(), result);
-    DecisionValidator.validateOption(settlement.option(), step, context, result);
+    DecisionValidator.validateOption(
+        settlement.review(), settlement.option(), step, context, result);
     ReferralValidator.AnswerSetValidator.validateDecision(
         step, settlement.option(), DissentValidator.validate(settlement, result), context, result);
     settlement

@@ -144,20 +144,26 @@ record StepTasks(
       return Optional.empty();
     }
     Step.Obligation appointment = review.type().appointingStep().orElseThrow();
-    boolean hasWork =
-        tasks.stream()
-            .flatMap(task -> review.step(task.step()).stream())
-            .anyMatch(
-                status ->
-                    status.step().owner() instanceof Owner.HolderOf holder
-                        && appointment.appoints().equals(Optional.of(holder.post())));
-    return review
-        .step(appointment.id())
-        .filter(status -> hasWork)
-        .map(
-            status ->
-                new TaskFactory(review, status)
-                    .task(Task.Kind.DO, TaskOwner.BUSINESS_UNIT, "Invite the reviewer", List.of()));
+    StepStatus appointed = review.step(appointment.id()).orElseThrow();
+    Instant added =
+        appointed
+            .sequence()
+            .flatMap(caseFile.journal()::find)
+            .map(known -> known.entry().metadata().recorded())
+            .orElse(assessment.about());
+    Task invitation =
+        new TaskFactory(review, appointed)
+            .task(Task.Kind.DO, TaskOwner.BUSINESS_UNIT, "Invite the reviewer", List.of())
+            .arisingOn(LondonTime.dayOf(added));
+    return tasks.stream()
+        .filter(
+            task ->
+                review.type().step(task.step()).map(Step::owner).orElse(null)
+                        instanceof Owner.HolderOf holder
+                    && appointment.appoints().equals(Optional.of(holder.post())))
+        .map(task -> task.timing().since())
+        .min(Comparator.naturalOrder())
+        .map(invitation::arisingOn);
   }
 
   private OwnerVacancyCheck vacancies() {

@@ -66,8 +66,10 @@ final class CriterionForm extends BuilderForm {
                     "how",
                     "How many of the conditions are needed?",
                     PolicyFormOption.listOf("all of", "All of them", "any of", "Any one of them")),
-                FormField.select("strength", "How does it affect the decision?", STRENGTHS))),
-        new SourceInputs(policy).group("warn"));
+                FormField.select("strength", "How does it affect the decision?", STRENGTHS)
+                    .withHint("A decision that goes against it is allowed, but flagged."),
+                SourceInputs.wordingInput())),
+        new SourceInputs(policy).group(""));
   }
 
   @Override

@@ -51,7 +51,11 @@ final class DutyInputs extends TypeInputs {
       case NOTIFY -> {
         values.put(NAME, "Tell the referrer");
         values.put(TELLS, "the referrer");
-        values.put(NOTICE, "We have an update on a case that you are involved in.");
+        values.put(
+            NOTICE,
+            place.earlierDecisions().isEmpty()
+                ? "The referral has been received."
+                : "A decision has been made on the referral.");
       }
       case APPOINT -> {
         values.put(NAME, "Appoint the reviewer");

@@ -52,10 +52,14 @@ record SourceInputs(EditablePolicy policy) {
         FormField.text(NewSourceDocument.NAME, "Name of the decision or document"));
   }
 
+  static FormField wordingInput() {
+    return FormField.text(RuleForm.SAYS, "What does your document say? (optional)")
+        .withHint("Leave this empty to use a sentence written from your answers.");
+  }
+
   static List<FormField> ruleInputs(String usual) {
     return List.of(
-        FormField.text(RuleForm.SAYS, "What does your document say? (optional)")
-            .withHint("Leave this empty to use a sentence written from your answers."),
+        wordingInput(),
         FormField.select(RuleForm.LEVEL, "What happens if the rule is not followed?", LEVELS)
             .withHint(
                 "The usual setting is: "

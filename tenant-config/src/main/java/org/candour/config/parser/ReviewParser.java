@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.criteria.Criterion;
-import org.candour.domain.pathway.MandatoryCriteria;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.Prohibition;
 import org.candour.domain.pathway.ReferralWarning;
@@ -57,9 +56,7 @@ public final class ReviewParser {
             .orElse(
                 new ReviewType.Referral(
                     rule, List.of(), Set.of(), List.of(), Optional.empty(), List.of())),
-        section.subsections("steps", step::step).values().stream()
-            .map(parsed -> MandatoryCriteria.applyTo(parsed, tests))
-            .toList(),
+        List.copyOf(section.subsections("steps", step::step).values()),
         List.copyOf(section.subsections("prohibits", s -> prohibition(s, steps)).values()),
         section
             .optionalText("until")

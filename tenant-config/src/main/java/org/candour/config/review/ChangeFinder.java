@@ -271,7 +271,7 @@ final class ChangeFinder {
 
   /**
    * Returns whether a new item is part of another edit: the source that a change cites, or the
-   * progress report and impact check of a new action plan.
+   * progress report and impact check of an action plan that is added to existing steps.
    */
   private boolean comesWithAnother(PolicyPath added) {
     if (added.parent().text().equals("documents")) {
@@ -280,6 +280,7 @@ final class ChangeFinder {
     }
     PolicyNode step = after.at(added);
     return added.isStep()
+        && before.has(added.parent())
         && (step.has("reports on actions") || step.get("for each").is("completed action"))
         && after.at(added.parent()).children().stream()
             .anyMatch(plan -> plan.get("makes").is("actions") && !before.has(plan.path()));

@@ -178,4 +178,25 @@ class StepTypesTest {
     assertThat(author.value(step))
         .contains("Ask for reviews", "Ring first.", "requests=imrs-returned");
   }
+
+  @Test
+  void an_appeal_is_an_approval_after_the_notice_of_the_decision() {
+    add(StepType.DECISION, "", GROUP);
+    String tell = add(StepType.NOTIFY, DECISION + "=stop");
+    String appeal =
+        add(
+            StepType.APPROVAL,
+            tell,
+            GROUP,
+            "name: Hear any appeal",
+            "silence: agrees",
+            "within: 14",
+            "within.unit: days",
+            "within-of: " + tell);
+
+    assertThat(review().precedes(tell, appeal)).isTrue();
+    assertThat(author.value(STEPS + "." + appeal))
+        .contains("14 days", "of=" + tell, "silence means=agrees");
+    assertThat(review().mails(tell).notice()).contains("A decision has been made on the referral.");
+  }
 }

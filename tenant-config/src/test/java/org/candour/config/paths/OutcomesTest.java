@@ -8,7 +8,9 @@ import java.util.Optional;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.error.FrameworkError;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.progress.ReviewProgress;
@@ -18,6 +20,7 @@ import org.candour.engine.summary.ReviewSummary;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Each outcome says what happens next")
@@ -216,6 +219,75 @@ class OutcomesTest {
         .containsExactly("decide");
     unasked.does(new ReviewEvent.FactsRecorded(Map.of("died", CaseDriver.yes())));
     assertThat(unasked.assessment().open()).extracting(StepDeadline::step).contains("notify");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"decide", "approve"})
+  void a_decision_that_is_sent_back_starts_no_clock(String anchor) {
+    String steps =
+        """
+          approve: { endorsement: Approved, on: decide, who: chair, rule: NS-G-01, within: 1 week, of: decide, silence means: waits, outcomes: { ok: { name: Agreed, then: goes on }, back: { name: Sent back, then: goes back } } }
+          tell: { duty: Told, who: manager, after: [{ decide: none }, approve], rule: NS-G-01, within: 1 week, of: %s }
+    """
+            .formatted(anchor);
+    CaseDriver c =
+        gathered(
+            SOUND
+                .replace("      open:", steps + "      open:")
+                .replace("posts: {", "posts: { chair: { name: Chair },"));
+    c.does(c.decides("decide", "none", Map.of()));
+    c.post("chair").by("chair").does(c.answers("approve", "back", Map.of()));
+
+    assertThat(c.step("tell").due())
+        .extracting(StepDeadline::state)
+        .containsExactly(StepDeadline.State.NOT_YET_RUNNING);
+    assertThat(c.step("approve").due().get(0).day()).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mandatory, true, none", "must meet, false, start", "excludes, true, start"})
+  void an_outcome_that_goes_against_a_criterion_is_flagged(
+      String strength, boolean died, String option) {
+    String test =
+        "    tests: { death: { name: A death, rule: NS-G-01, strength: %s, fact: died } }\n"
+            .formatted(strength);
+    CaseDriver c =
+        gathered(
+            "facts: { died: { name: Died, takes: yes or no }, safe: { name: Safe, takes: yes or no } }\n"
+                + SOUND
+                    .replace("name: Appraisal\n", "name: Appraisal\n" + test)
+                    .replace("name: No review,", "name: No review, when: { fact: safe },"));
+    c.does(
+        new ReviewEvent.FactsRecorded(
+            Map.of("died", new Value.YesNo(died), "safe", CaseDriver.yes())));
+
+    assertThat(c.review().offers())
+        .flatMap(Offer::options)
+        .filteredOn(choice -> choice.note().isPresent())
+        .extracting(Offer.Choice::id)
+        .containsExactly(option);
+    c.does(c.decides("decide", option, Map.of()));
+    assertThat(c.journal().get(c.journal().size() - 1).verdict().marks())
+        .singleElement()
+        .asString()
+        .contains("goes against the policy");
+  }
+
+  @Test
+  void a_task_after_a_skipped_step_waits_from_the_step_before_that() {
+    String steps =
+        """
+          coroner: { duty: Coroner told, who: manager, after: [decide], when: { fact: died }, rule: NS-G-01 }
+          tell: { duty: Told, who: manager, after: [coroner], rule: NS-G-01 }
+    """;
+    CaseDriver c =
+        gathered(
+            "facts: { died: { name: Died, takes: yes or no } }\n"
+                + SOUND.replace("      open:", steps + "      open:"));
+    c.does(new ReviewEvent.FactsRecorded(Map.of("died", CaseDriver.no())));
+    c.on("2026-03-09").does(c.decides("decide", "none", Map.of()));
+
+    assertThat(c.review().waitingSince(c.step("tell").step(), "")).isEqualTo("2026-03-09");
   }
 
   private static ReviewSummary[] summaries(CaseDriver c) {

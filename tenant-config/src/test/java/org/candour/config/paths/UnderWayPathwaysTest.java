@@ -168,8 +168,11 @@ class UnderWayPathwaysTest {
         added = add(done, List.of());
         if (step.step().recurrence().isEmpty()) {
           assertThat(added.tasks())
-              .filteredOn(task -> !task.name().equals("Invite the reviewer"))
-              .noneMatch(task -> task.step().equals(step.step().id()));
+              .filteredOn(task -> task.step().equals(step.step().id()))
+              .allMatch(
+                  task ->
+                      task.name().equals("Invite the reviewer")
+                          && task.timing().since().equals(TODAY));
         }
       }
       assertFinished(added);

@@ -21,12 +21,7 @@ import org.candour.config.published.YamlPolicyTexts;
 import org.candour.config.repair.DraftExampleRunner;
 import org.candour.config.repair.ExampleChanges;
 import org.candour.config.repair.ExampleRepair;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.pathway.Step;
-import org.candour.engine.assessment.DecisionOptions;
-import org.candour.engine.assessment.Offer;
 import org.candour.engine.dryrun.CaseDifference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -281,7 +276,7 @@ class DraftReviewTest {
   }
 
   @Test
-  void aNewTypeOfReviewIsListedStepByStepAndItsMandatoryCriterionWarns() {
+  void aNewTypeOfReviewIsListedStepByStep() {
     Map<String, Object> decision =
         Map.of(
             "decision",
@@ -320,24 +315,36 @@ class DraftReviewTest {
                 "referral",
                 Map.of("rule", "NA-C-02", "facts", List.of("died")),
                 "steps",
-                Map.of("decide", decision)));
+                Map.of(
+                    "decide",
+                    decision,
+                    "plan",
+                    Map.of(
+                        "duty",
+                        "Plan",
+                        "who",
+                        "business-manager",
+                        "rule",
+                        "NA-C-02",
+                        "makes",
+                        "actions"),
+                    "progress",
+                    Map.of(
+                        "duty",
+                        "Progress",
+                        "who",
+                        "business-manager",
+                        "rule",
+                        "NA-C-02",
+                        "after",
+                        "plan",
+                        "reports on actions",
+                        "yes"))));
 
     assertThat(Drafts.parsed(draft).frameworkErrors()).isEmpty();
     assertThat(String.join("\n", lines(compare(TEMPLATE.text(), draft))))
         .contains(
-            "criterion “A death”", "step “Decide locally”", "due 30 days", "outcome “No review”");
-    Step.Decision decide =
-        (Step.Decision)
-            Drafts.parsed(draft)
-                .framework()
-                .orElseThrow()
-                .pathway("local")
-                .orElseThrow()
-                .step("decide")
-                .orElseThrow();
-    assertThat(new DecisionOptions(new Facts(Map.of("died", new Value.YesNo(true)))).of(decide))
-        .filteredOn(choice -> choice.toString().contains("will be flagged"))
-        .extracting(Offer.Choice::id)
-        .containsExactly("none");
+            "criterion “A death”", "step “Decide locally”", "due 30 days", "outcome “No review”")
+        .contains("with 3 steps", "step “Progress”");
   }
 }

@@ -92,7 +92,7 @@ class ReferrerInDirectoryTest {
       assertThat(desk.mail())
           .singleElement()
           .asString()
-          .contains(desk.address, "About your referral")
+          .contains(desk.address, "About your referral of ")
           .doesNotContain(view.reference(), "Alder");
       desk.casework.notices().recordDelivered(desk.partnership);
       assertThat(

@@ -12,6 +12,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -88,7 +89,7 @@ record ReferrerNoticeNotifier(MailEnqueuer context) {
     MailItem item =
         MailItem.of(
             MailKind.NOTICE,
-            "About your referral",
+            "About your referral of " + LondonTime.format(review.orElseThrow().opened().day()),
             Sentence.withFullStop(NoticeQueries.topic(review.orElseThrow(), duty)),
             MailItem.Link.to("How we use your information"),
             "To find out more, " + sender.contactPhrase() + ".",

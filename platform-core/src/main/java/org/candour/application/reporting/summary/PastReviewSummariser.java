@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
@@ -26,7 +25,7 @@ public record PastReviewSummariser(PartnershipData data) {
 
   public ReviewSummary summarise(PastReview review) {
     PastReview.Dates dates = review.dates();
-    Optional<ReviewType> type = type(review.type());
+    Optional<ReviewType> type = data.history().reviewType(review.type(), review.imported());
     List<ActionSummary> actions =
         review.items(PastItem.Kind.ACTION).stream().map(item -> action(review, item)).toList();
     boolean planOnly = review.state() == PastReview.State.PLAN_ONLY;
@@ -69,17 +68,11 @@ public record PastReviewSummariser(PartnershipData data) {
   /** Returns the time limits that are running for an imported review. */
   public List<OwedTask> deadlines(ReviewSummary review) {
     return review.isRunning() && review.received().getYear() >= FIRST_YEAR_MEASURED
-        ? type(review.type())
+        ? data.history()
+            .reviewType(review.type(), LocalDate.MAX)
             .map(type -> new ImportedDeadline(type, review, data.calendar()).running())
             .orElse(List.of())
         : List.of();
-  }
-
-  /** Returns a review type from the latest version of the policy that has it. */
-  public Optional<ReviewType> type(String id) {
-    return data.history().versions().stream()
-        .flatMap(framework -> Stream.ofNullable(framework.reviews().get(id)))
-        .reduce((earlier, later) -> later);
   }
 
   /** Returns the outcomes that a past review of a type can have. */

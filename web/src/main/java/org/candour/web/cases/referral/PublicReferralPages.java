@@ -58,7 +58,7 @@ public record PublicReferralPages(
   Response start(String about, boolean submitted, String from) {
     List<ReferralTopic> topics = ReferralTopic.offered(open.types());
     Optional<ReferralTopic> chosen =
-        topics.stream().filter(topic -> topic.option().id().equals(about)).findFirst();
+        topics.stream().filter(topic -> topic.option(open.types()).id().equals(about)).findFirst();
     List<OptionCard> types =
         chosen.map(topic -> topic.among(open.types())).orElse(open.types()).stream()
             .map(type -> new OptionCard(type.name(), describe(type), href(type, from)))
@@ -70,7 +70,7 @@ public record PublicReferralPages(
         new Start(
             chosen.isPresent() || topics.size() == 1
                 ? List.of()
-                : topics.stream().map(ReferralTopic::option).toList(),
+                : topics.stream().map(topic -> topic.option(open.types())).toList(),
             types,
             chosen.isPresent() ? url() + (from.isEmpty() ? "" : "?from=" + Urls.encode(from)) : "",
             from,

@@ -14,6 +14,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.PolicyMeanings;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
 
 /**
  * What a referral is about, going by the statutory review to which the policy says its type leads.
@@ -30,8 +31,13 @@ enum ReferralTopic {
     this.label = label;
   }
 
-  Option option() {
-    return new Option(name().toLowerCase(Locale.ROOT).replace('_', '-'), label);
+  /** A type that fits no topic is offered by its name. */
+  Option option(List<ReviewType> types) {
+    String names =
+        this == OTHER
+            ? ": " + Sentence.or(among(types).stream().map(ReviewType::name).toList())
+            : "";
+    return new Option(name().toLowerCase(Locale.ROOT).replace('_', '-'), label + names);
   }
 
   /**

@@ -3,6 +3,8 @@ package org.candour.web.cases.steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.reports.DisagreementAccount;
@@ -10,6 +12,7 @@ import org.candour.application.reviews.reports.ReviewRecord;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
@@ -26,7 +29,7 @@ import org.candour.web.common.form.AnswerLine;
 /**
  * A decision or recommendation that a later step responds to, as far as the reader may see it.
  *
- * @param made when it was made and by whom
+ * @param made when it was made and by whom, and any warning that it was flagged with
  * @param answers the reasons and other answers recorded with it
  */
 public record EarlierDecision(String name, String outcome, String made, List<AnswerLine> answers) {
@@ -133,7 +136,13 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
                 .takenBy(view.assessment().facts())
                 .map(by -> " by " + by.displayText())
                 .orElse("")
-            + ".",
+            + "."
+            + view.history().stream()
+                .filter(entry -> decision.sequence().equals(Optional.of(entry.sequence())))
+                .flatMap(entry -> entry.verdict().marks().stream())
+                .filter(flag -> flag.kind() == EntryFlag.Kind.NOTE)
+                .map(flag -> " " + flag.says())
+                .collect(Collectors.joining()),
         ReviewRecord.current(view, review).answers(decision).stream()
             .map(answer -> new AnswerLine(answer.field().label(), answer.text()))
             .toList());

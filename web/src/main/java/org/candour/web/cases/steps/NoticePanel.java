@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.candour.application.messaging.mail.NoticeView;
 import org.candour.application.messaging.mail.NoticeView.Person;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 
@@ -52,9 +53,7 @@ public record NoticePanel(
         notice.alreadyNotified().map(NoticePanel::describeEarlierMail).stream().toList();
     if (notice.canBeSent()) {
       String message =
-          "The email says “"
-              + notice.message()
-              + "”, with the case reference and a link. It contains no personal details. It will be sent to:";
+          describeEmail(notice) + " It contains no personal details. It will be sent to:";
       return new NoticePanel(
           action,
           Stream.concat(before.stream(), Stream.of(message)).toList(),
@@ -74,6 +73,16 @@ public record NoticePanel(
         NO_LINK,
         false,
         false);
+  }
+
+  static String describeEmail(NoticeView notice) {
+    List<PersonId> to = notice.to().stream().map(Person::person).toList();
+    return "The email says “"
+        + notice.message()
+        + (to.equals(List.of(PersonId.REFERRER)) ? "”." : "”, with the case reference and a link.")
+        + (to.contains(PersonId.REFERRER)
+            ? " The referrer’s address has not been checked, so their email gives the date of the referral and does not identify the case."
+            : "");
   }
 
   public String othersInWords() {

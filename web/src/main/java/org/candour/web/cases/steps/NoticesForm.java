@@ -79,7 +79,7 @@ record NoticesForm(
     List<String> hint = new ArrayList<>(step.labels().guidance());
     List<String> manual = new ArrayList<>(notice.manualRecipients());
     if (canEmail(notice)) {
-      hint.add("The email says “" + notice.message() + "”, with the case reference and a link.");
+      hint.add(NoticePanel.describeEmail(notice));
     } else if (sendsEmail) {
       hint.addAll(NoticePanel.of(notice, "", "").sentences());
     } else {

@@ -274,6 +274,8 @@ class ReferralSectionsTest {
             .types(LondonTime.dayOf(CasePageFixture.NOW));
 
     assertThat(ReferralTopic.offered(types)).containsExactly(ReferralTopic.values());
+    assertThat(ReferralTopic.OTHER.option(types).label())
+        .contains(ReferralTopic.OTHER.among(types).get(0).name());
     assertThat(ReferralTopic.ADULT.among(types))
         .extracting(ReviewType::id)
         .containsExactly("adult-rapid-review");

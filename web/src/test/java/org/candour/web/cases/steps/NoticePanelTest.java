@@ -145,4 +145,26 @@ class NoticePanelTest {
     assertThat(withoutEmail.command(withoutEmail.initialData()))
         .isEqualTo(new ProgressCommand.SendNotices("review-1", List.of(), List.of()));
   }
+
+  @Test
+  void promises_no_reference_to_a_referrer_without_an_account() {
+    List<Person> to = List.of(new Person(PersonId.REFERRER, "The referrer"));
+    String html =
+        page(
+            new NoticeView(
+                "review-1",
+                "told",
+                "Told",
+                "News.",
+                to,
+                List.of(),
+                List.of(),
+                false,
+                false,
+                Optional.empty(),
+                Optional.empty()));
+
+    assertTrue(html.contains("does not identify the case"), html);
+    assertFalse(html.contains("with the case reference"), html);
+  }
 }
