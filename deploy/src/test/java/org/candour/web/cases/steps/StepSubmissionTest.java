@@ -40,29 +40,32 @@ class StepSubmissionTest {
       Map.of(FILE, new UploadedFormFile("Report.txt", ByteString.utf8("The findings."), false));
 
   private DemoFixture demo;
-  private final StepController page =
-      new StepController() {
-        {
-          partnership = "stockport";
-          reference = CASE;
-        }
-
-        @Override
-        protected TenantUser user() {
-          return HEAD;
-        }
-
-        @Override
-        protected CaseView openCase() {
-          return view();
-        }
-      };
+  private StepController page;
 
   @BeforeEach
   @SuppressWarnings("UnnecessaryAssignment") // no container injects the services
   void start() throws Exception {
     demo = DemoFixture.copyOf("stockport");
-    page.caseService = demo.casework.cases();
+    page =
+        new StepController() {
+          {
+            partnership = "stockport";
+            caseService = demo.casework.cases();
+            review = "review-1";
+            step = "malr-sign-off";
+            reference = CASE;
+          }
+
+          @Override
+          protected TenantUser user() {
+            return HEAD;
+          }
+
+          @Override
+          protected CaseView openCase() {
+            return view();
+          }
+        };
     page.accessService = demo.casework.access();
     page.attachments =
         new AttachmentService(
@@ -74,8 +77,6 @@ class StepSubmissionTest {
                     getClass().getClassLoader(),
                     new Class<?>[] {Config.class},
                     (config, method, arguments) -> Optional.empty()));
-    page.review = "review-1";
-    page.step = "malr-sign-off";
     page.act = "decide";
   }
 

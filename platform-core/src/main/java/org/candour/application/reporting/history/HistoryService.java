@@ -35,7 +35,6 @@ import org.candour.application.records.copies.HistoryQuotations;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.LazyList;
 
 /**
@@ -69,8 +68,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   }
 
   private HistoryTarget target(RequestContext request, HistoryContents contents) {
-    AccessScope scope =
-        new AccessScope(request.person(), true, Set.of(), LondonTime.dayOf(request.now()));
+    AccessScope scope = new AccessScope(request.person(), true, Set.of(), request.today());
     List<PastReview> visible =
         contents == HistoryContents.REVIEWS ? List.of() : new VisibleHistory(request).all();
     TenantUser user = request.caller().user();
