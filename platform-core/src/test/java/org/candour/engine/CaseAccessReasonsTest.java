@@ -431,7 +431,7 @@ class CaseAccessReasonsTest {
               summary.facts(),
               summary.versions(),
               summary.types(),
-              Set.of(PeopleFixtures.INSPECTOR),
+              any -> Set.of(PeopleFixtures.INSPECTOR),
               person -> false,
               Map.of());
       BodyFile bodyFile = sessions.bodyFile();

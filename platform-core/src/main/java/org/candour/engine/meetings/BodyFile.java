@@ -1,9 +1,11 @@
 package org.candour.engine.meetings;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Facts;
@@ -49,6 +51,13 @@ public record BodyFile(
     return new BodyFile(body, journal, frameworks, calendar, others, cases);
   }
 
+  /** Returns a copy whose cases have the conflicts of interest that they had at an instant. */
+  BodyFile withConflictsAt(Instant then) {
+    Map<String, CaseSummary> earlier = new HashMap<>(cases);
+    earlier.replaceAll((id, summary) -> summary.withConflictsAt(then));
+    return new BodyFile(body, journal, frameworks, calendar, appointments, earlier);
+  }
+
   /** Returns a copy with an entry appended. */
   BodyFile plus(JournalEntry entry) {
     Journal longer = journal.plus(List.of(entry));
@@ -59,7 +68,7 @@ public record BodyFile(
    * A case's facts, with the framework version and type of each of its reviews.
    *
    * @param types the review types by review id; a missing review's type is unknown
-   * @param excluded the people with a conflict of interest, who stand aside from the case's items
+   * @param excludedAt who had a conflict of interest at an instant, and so stood aside
    * @param mustDeclare whether a person has yet to make the case's declarations
    * @param setAside when each review that was replaced or opened by mistake ended
    */
@@ -67,18 +76,26 @@ public record BodyFile(
       Facts facts,
       Map<String, Integer> versions,
       Map<String, String> types,
-      Set<PersonId> excluded,
+      Function<Instant, Set<PersonId>> excludedAt,
       Predicate<PersonId> mustDeclare,
       Map<String, Instant> setAside) {
     public CaseSummary {
       versions = Map.copyOf(versions);
       types = Map.copyOf(types);
-      excluded = Set.copyOf(excluded);
+    }
+
+    public Set<PersonId> excluded() {
+      return excludedAt.apply(Instant.MAX);
+    }
+
+    private CaseSummary withConflictsAt(Instant then) {
+      return new CaseSummary(
+          facts, versions, types, any -> excludedAt.apply(then), mustDeclare, setAside);
     }
 
     /** Creates a summary without review types. */
     public CaseSummary(Facts facts, Map<String, Integer> versions) {
-      this(facts, versions, Map.of(), Set.of(), person -> false, Map.of());
+      this(facts, versions, Map.of(), any -> Set.of(), person -> false, Map.of());
     }
 
     /** Returns the summary of a case for which no data is available. */

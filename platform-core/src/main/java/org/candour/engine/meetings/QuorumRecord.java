@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.domain.journal.AgendaEvent;
@@ -13,6 +14,8 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.quorum.QuorumRequirement;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -27,47 +30,73 @@ public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
   }
 
   public String of(BusinessItem item) {
-    Instant taken =
-        lastTime(
-                item.entries().stream().filter(KnownEntry::isActive),
-                event ->
-                    event instanceof BusinessEvent.MotionPut
-                        || event instanceof BusinessEvent.ItemClosed)
-            .orElseGet(this::lastArrival);
-    return describe(BusinessSitting.of(bodyFile, meeting, item, taken).quorum().verdict());
+    Optional<KnownEntry> taken =
+        last(
+            item.entries().stream().filter(KnownEntry::isActive),
+            event ->
+                event instanceof BusinessEvent.MotionPut
+                    || event instanceof BusinessEvent.ItemClosed);
+    return describe(
+        BusinessSitting.of(asAt(taken), meeting, item, timeOf(taken)).quorum().verdict());
   }
 
   public String of(MeetingStatus.ItemStanding item) {
-    Instant taken =
-        lastTime(
-                bodyFile.journal().active(),
-                event ->
-                    event instanceof AgendaEvent.ItemConcluded concluded
-                        && concluded.item().equals(item.item()))
-            .orElseGet(this::lastArrival);
+    Optional<KnownEntry> taken = conclusion(item);
     return describe(
-        new MeetingReader(bodyFile, taken)
+        new MeetingReader(asAt(taken), timeOf(taken))
             .read(meeting.meeting())
             .flatMap(then -> then.item(item.item()))
             .orElse(item)
             .quorum());
   }
 
+  /** Returns who had a conflict of interest in an item's case when it was taken. */
+  public Set<PersonId> conflictedIn(MeetingStatus.ItemStanding item) {
+    return asAt(conclusion(item))
+        .cases()
+        .getOrDefault(item.caseId(), BodyFile.CaseSummary.unknown())
+        .excluded();
+  }
+
+  private Optional<KnownEntry> conclusion(MeetingStatus.ItemStanding item) {
+    return last(
+        bodyFile.journal().active(),
+        event ->
+            event instanceof AgendaEvent.ItemConcluded concluded
+                && concluded.item().equals(item.item()));
+  }
+
+  /** An item with no outcome ends with the day, or when the minutes are first sent. */
+  private BodyFile asAt(Optional<KnownEntry> taken) {
+    Instant dayEnd = LondonTime.endOf(meeting.startsAt().day());
+    Optional<Instant> sent =
+        MinutesStatus.in(meeting.meeting(), bodyFile.journal()).sent().stream()
+            .map(MinutesStatus.Submission::at)
+            .filter(dayEnd::isAfter)
+            .findFirst();
+    return bodyFile.withConflictsAt(
+        taken.map(known -> known.entry().metadata().recorded()).orElse(sent.orElse(dayEnd)));
+  }
+
+  private Instant timeOf(Optional<KnownEntry> taken) {
+    return taken.map(known -> known.happened().last()).orElseGet(this::lastArrival);
+  }
+
   private Instant lastArrival() {
-    return lastTime(
+    return last(
             bodyFile.journal().active(),
             event ->
                 event instanceof AttendanceEvent.Arrived arrived
                     && arrived.meeting().equals(meeting.meeting()))
+        .map(known -> known.happened().last())
         .orElse(meeting.startsAt().start());
   }
 
-  private static Optional<Instant> lastTime(
+  private static Optional<KnownEntry> last(
       Stream<KnownEntry> entries, Predicate<JournalEvent> matches) {
     return entries
         .filter(entry -> matches.test(entry.event()))
-        .map(entry -> entry.happened().last())
-        .max(Comparator.naturalOrder());
+        .max(Comparator.comparing(entry -> entry.happened().last()));
   }
 
   private static String describe(QuorumVerdict verdict) {

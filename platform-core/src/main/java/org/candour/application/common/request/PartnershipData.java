@@ -44,6 +44,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.PersonAccounts;
@@ -349,7 +350,7 @@ public final class PartnershipData {
         assessment.reviews().stream().collect(Collectors.toMap(r -> r.review(), r -> r.version())),
         assessment.reviews().stream()
             .collect(Collectors.toMap(r -> r.review(), r -> r.type().id())),
-        Engine.access(file.caseFile()).excluded().keySet(),
+        at -> AccessRecord.of(file.caseFile().journal().asOf(at)).excluded().keySet(),
         person -> Engine.mustDeclare(file.caseFile(), assessment, person),
         assessment.reviews().stream()
             .filter(ReviewStatus::isSetAside)

@@ -18,8 +18,9 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.meetings.MinutesStatus;
+import org.candour.engine.meetings.QuorumRecord;
 import org.candour.engine.text.FormattedAnswer;
 import org.candour.engine.text.FormattedEntry;
 import org.candour.engine.validation.Journal;
@@ -101,7 +102,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
     if (!actions.isEmpty()) {
       passages.add(
           new Passage.Table(
-              "Actions agreed in case " + view.reference(),
+              "Actions added to case " + view.reference() + " on the day",
               List.of("Action", "Owner", "Due date"),
               actions));
     }
@@ -109,8 +110,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
   }
 
   private Stream<PersonId> stoodAside(ItemStanding item) {
-    BodyFile.CaseSummary summary = of.bodyFile().cases().get(item.caseId());
-    Set<PersonId> kept = summary == null ? Set.of() : summary.excluded();
+    Set<PersonId> kept = new QuorumRecord(of.bodyFile(), of.meeting()).conflictedIn(item);
     return Stream.concat(
         of.bodyFile()
             .journal()
@@ -158,14 +158,21 @@ record MinutesItemGenerator(MinutesGenerator of) {
   }
 
   /**
-   * Returns a table row if the entry is an action agreed in the item's review on the day of the
-   * meeting.
+   * Returns a table row if the entry is an action added to the item's review on the day, between
+   * the start of the meeting and the confirmation of its minutes. Nothing records where it was
+   * agreed.
    */
   private Stream<List<String>> action(KnownEntry known, ItemStanding item, CaseView view) {
     return known.hasEffect()
             && known.event() instanceof ActionAgreed actionAgreed
             && actionAgreed.review().equals(item.review())
             && known.happened().day().equals(of.meeting().startsAt().day())
+            && !known.happened().last().isBefore(of.meeting().startsAt().start())
+            && MinutesStatus.in(of.meeting().meeting(), of.bodyFile().journal())
+                .confirmed()
+                .stream()
+                .flatMap(version -> version.answer().stream())
+                .noneMatch(answer -> answer.at().isBefore(known.entry().metadata().recorded()))
         ? Stream.of(
             List.of(
                 actionAgreed.displayTextOf(ActionAgreed.TEXT),

@@ -18,6 +18,7 @@ import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
@@ -418,5 +419,44 @@ class MinutesTest {
                 List.of(new ErasureCommand.Erase.Answer(decision, "reasons")),
                 "It named a child."));
     assertFalse(text(held.seenBy("nurse")).contains("It was serious."));
+  }
+
+  @Test
+  void are_not_rewritten_by_a_later_conflict_or_action(TestStore db) {
+    Fixture held = Fixture.on(db);
+    addAction(held, "Check the rota.");
+    held.sends();
+    done(held.answers("director", true, ""));
+    String confirmed = text(held.seenBy("director"));
+
+    Fixture later = held.later(1);
+    addAction(later, "Revise the leaflet.");
+    done(
+        later
+            .at()
+            .casework()
+            .access()
+            .execute(
+                later.at().user("inspector"),
+                held.decided().reference(),
+                new AccessCommand.DeclareConflict(new PersonId("inspector"), "A friend."),
+                CommandOptions.now()));
+
+    assertThat(text(later.seenBy("director")))
+        .isEqualTo(confirmed)
+        .contains("Check the rota.")
+        .doesNotContain("Actions agreed");
+  }
+
+  private static void addAction(Fixture held, String what) {
+    var action =
+        new ActionCommand.AgreeActions.Agreed(
+            what, "police", Optional.empty(), LocalDate.of(2026, 12, 1));
+    held.at()
+        .onCase(
+            "manager",
+            held.decided().reference(),
+            new ActionCommand.AgreeActions(
+                "review-1", Optional.empty(), Optional.empty(), Optional.empty(), List.of(action)));
   }
 }
