@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.request.PartnershipData;
@@ -16,6 +17,8 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.records.copies.SentReportProtector;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
@@ -31,12 +34,19 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.WarnedAddresses;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Protects a house in every case that gives it as someone's address, for as long as any of them
  * marks it as unsafe. Erasing that case's address or warning leaves the others protected.
+ *
+ * <p>A relative may have moved, so their warnings also follow them to other cases.
  */
 public record UnsafeAddressCarrier(
     PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
@@ -49,6 +59,14 @@ public record UnsafeAddressCarrier(
           FurtherReferralEvent.class,
           CorrectionEvent.class);
 
+  private static final Set<String> FOLLOWED =
+      Set.of(
+          FamilyFields.NAME,
+          FamilyFields.OTHER_NAMES,
+          FamilyFields.BORN,
+          FamilyFields.DO_NOT_CONTACT,
+          ContactFields.SAFETY_WARNING);
+
   /**
    * Follows a change to a case, and returns whether that added entries to it.
    *
@@ -59,6 +77,86 @@ public record UnsafeAddressCarrier(
         .noneMatch(entry -> RELEVANT.stream().anyMatch(kind -> kind.isInstance(entry.event())))) {
       return false;
     }
+    boolean warned = followRelatives(caseId, Journal.of(journal), appended);
+    return followHouses(caseId, journal, appended) || warned;
+  }
+
+  private boolean followRelatives(String caseId, Journal journal, List<JournalEntry> appended) {
+    boolean added = false;
+    for (FamilyMember relative : Family.of(journal, Instant.MAX).relatives()) {
+      CaseSubject person = relative.identity();
+      if (person.born().isEmpty()
+          || answersAbout(relative, appended)
+              .noneMatch(answer -> FOLLOWED.contains(answer.getKey()))) {
+        continue;
+      }
+      for (CaseRow row : naming(person)) {
+        Journal theirs = data.cases().file(row).journal();
+        for (FamilyMember same : Family.of(theirs, Instant.MAX).relatives()) {
+          if (!row.id().equals(caseId)
+              && person.wasBornOnSameDay(same.identity())
+              && person.isSamePerson(same.identity())) {
+            carryWarnings(journal, relative, row.id(), same);
+            added |= carryWarnings(theirs, same, caseId, relative);
+          }
+        }
+      }
+    }
+    return added;
+  }
+
+  /** A warning that has been lifted in a case does not return to it. */
+  private boolean carryWarnings(
+      Journal from, FamilyMember warned, String caseId, FamilyMember same) {
+    Map<String, Value> missing = new HashMap<>();
+    answersAbout(warned, from).forEach(answer -> missing.put(answer.getKey(), answer.getValue()));
+    missing.entrySet().removeIf(answer -> !isWarning(answer));
+    if (missing.isEmpty()) {
+      return false;
+    }
+    JournalSubject subject = JournalSubject.ofCase(caseId);
+    Journal before = data.journal(subject, caseId).entries();
+    answersAbout(same, before)
+        .filter(answer -> isWarning(answer) || answer.getValue().open() instanceof Value.Erased)
+        .forEach(answer -> missing.remove(answer.getKey()));
+    if (missing.isEmpty()) {
+      return false;
+    }
+    append(
+        caseId,
+        missing.keySet().stream().sorted().map(field -> warning(same.id(), field)).toList());
+    Journal after = data.journal(subject, caseId).entries();
+    followHouses(caseId, after, after.subList(before.size(), after.size()));
+    return true;
+  }
+
+  private static boolean isWarning(Map.Entry<String, Value> answer) {
+    Value value = answer.getValue().open();
+    return WarnedAddresses.WARNINGS.contains(answer.getKey())
+        && WarnedAddresses.warns(value)
+        && !(value instanceof Value.Erased);
+  }
+
+  /** The words of a safety warning stay in their own case. */
+  private static JournalEvent warning(String member, String field) {
+    return field.equals(FamilyFields.DO_NOT_CONTACT)
+        ? new FamilyEvent.FamilyMemberChanged(member, Map.of(field, new Value.YesNo(true)))
+        : new ContactEvent.ContactDetailsRecorded(
+            member,
+            Map.of(field, new Value.Text("Another case has a safety warning for this person.")));
+  }
+
+  private static Stream<Map.Entry<String, Value>> answersAbout(
+      FamilyMember member, List<JournalEntry> entries) {
+    return Journal.of(entries)
+        .active()
+        .map(KnownEntry::event)
+        .filter(event -> WarnedAddresses.memberOf(event).equals(Optional.of(member.id())))
+        .flatMap(event -> event.answers().entrySet().stream());
+  }
+
+  private boolean followHouses(
+      String caseId, List<JournalEntry> journal, List<JournalEntry> appended) {
     WarnedAddresses before = addressesIn(journal.subList(0, journal.size() - appended.size()));
     WarnedAddresses after = addressesIn(journal);
     if (before.typed().equals(after.typed()) && before.unsafe().equals(after.unsafe())) {
@@ -73,7 +171,7 @@ public record UnsafeAddressCarrier(
     for (Map.Entry<CaseRow, Journal> other : cases.entrySet()) {
       List<JournalEvent> events = changes(other.getValue(), unsafe, before.unsafe());
       if (!events.isEmpty()) {
-        append(other.getKey(), events);
+        append(other.getKey().id(), events);
         added |= other.getKey().id().equals(caseId);
       }
     }
@@ -123,31 +221,43 @@ public record UnsafeAddressCarrier(
 
   /** Narrows the search to the cases that name one of these streets, so that few are loaded. */
   private List<CaseRow> mentioning(Stream<String> addresses) {
-    List<List<String>> streets =
+    return containing(
         addresses
             .flatMap(address -> PlacePhrases.ofAddress(address).stream())
             .map(phrase -> phrase.subList(0, 1))
             .distinct()
-            .toList();
-    if (streets.isEmpty()) {
+            .toList());
+  }
+
+  /** Another case may leave out their middle names. */
+  private List<CaseRow> naming(CaseSubject person) {
+    return containing(
+        person.identifyingNames().stream()
+            .filter(name -> !name.isEmpty())
+            .map(name -> List.of(name.get(0), name.get(name.size() - 1)))
+            .toList());
+  }
+
+  private List<CaseRow> containing(List<List<String>> searches) {
+    if (searches.isEmpty()) {
       return List.of();
     }
     List<CaseRow> all = tx.repository(DisclosureRepository.class).everyRecord(partnership);
     List<String> ids = all.stream().map(CaseRow::id).toList();
     Set<String> found = new HashSet<>();
-    streets.forEach(street -> found.addAll(tx.cases().containingWords(partnership, ids, street)));
+    searches.forEach(words -> found.addAll(tx.cases().containingWords(partnership, ids, words)));
     return all.stream().filter(row -> found.contains(row.id())).toList();
   }
 
-  private void append(CaseRow row, List<JournalEvent> events) {
-    JournalSubject subject = JournalSubject.ofCase(row.id());
+  private void append(String caseId, List<JournalEvent> events) {
+    JournalSubject subject = JournalSubject.ofCase(caseId);
     ServiceEntries entries = new ServiceEntries(partnership, tx, data, now);
-    entries.append(subject, row.id(), data.journal(subject, row.id()), events);
-    data.cases().markChanged(row.id());
-    PartnershipData.StoredJournal journal = data.journal(subject, row.id());
-    entries.reproject(row.id(), journal);
+    entries.append(subject, caseId, data.journal(subject, caseId), events);
+    data.cases().markChanged(caseId);
+    PartnershipData.StoredJournal journal = data.journal(subject, caseId);
+    entries.reproject(caseId, journal);
     new SentReportProtector(partnership, tx, data, now)
-        .follow(row.id(), RestrictedContent.in(journal.entries()));
+        .follow(caseId, RestrictedContent.in(journal.entries()));
   }
 
   private WarnedAddresses addressesIn(List<JournalEntry> journal) {

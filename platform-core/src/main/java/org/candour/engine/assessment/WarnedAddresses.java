@@ -253,7 +253,7 @@ public final class WarnedAddresses {
                                     answer.getValue().open())));
   }
 
-  private static Optional<String> memberOf(JournalEvent event) {
+  public static Optional<String> memberOf(JournalEvent event) {
     if (event instanceof ContactEvent.ContactDetailsRecorded recorded) {
       return Optional.of(recorded.member());
     }
@@ -269,7 +269,7 @@ public final class WarnedAddresses {
   }
 
   /** An erased warning still counts, so that erasing it reveals nothing. */
-  private static boolean warns(Value value) {
+  public static boolean warns(Value value) {
     return value instanceof Value.Erased
         || value.equals(YES)
         || (value instanceof Value.Text text && !text.text().isBlank());

@@ -47,6 +47,7 @@ final class DetailSearch {
         .flatMap(DetailSearch::sentences)
         .forEach(words -> phrases.remove(String.join("", words)));
     sought.forEach(detail -> add(detail, found));
+    found.addresses().forEach(address -> PlacePhrases.ofOneHouse(address).forEach(this::addPhrase));
     identifiers = new IdentifierSearch(found);
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +19,8 @@ import org.candour.application.RestrictableReturn;
 import org.candour.application.SearchScenario;
 import org.candour.application.Siblings;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.Families;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.CorrectionCommand;
@@ -456,5 +459,48 @@ class RedactedCopyTest {
     assertThat(request.copy())
         .contains(RestrictableReturn.OPEN, "They say")
         .doesNotContain("neighbour", "fears", "Covert", "Surveillance", "estricted");
+  }
+
+  @Test
+  void leaves_out_an_advocate_and_the_number_of_an_abbreviated_street(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings family = family(at);
+    family.execute(
+        new ContactCommand.ChangeContactDetails(
+            MOTHER, Map.of("advocate", text("Ingrid Szabo, Harbour Refuge, 01632 960888"))));
+    at.note("manager", at.reference(), "Ms Szabo rang from Harbour Refuge about 7 Damson Rd.");
+
+    assertThat(request(family, "Dean Hartwell").copy())
+        .contains("Ms [redacted] rang from [redacted] about [redacted].");
+  }
+
+  @Test
+  void and_agencies_lose_the_new_address_of_a_relative_with_a_warning_elsewhere(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings earlier = withResident(at, "Kit Hawthorn", "6 Yarrow Quay");
+    Siblings first = withResident(at, "Ivy Sloe", "3 Quince Lane");
+    Siblings later = withResident(at, "Ash Rowan", "31 Zennor Rise");
+    Function<String, CaseCommand> change =
+        details ->
+            new FamilyCommand.ChangeFamilyMember(
+                "relative-1", Families.details("name=Ros Orlebar;" + details));
+    Predicate<Siblings> isHidden =
+        other ->
+            new WarnedAddresses(Journal.of(other.view().history()), Meanings.UNDECLARED)
+                .hides("relative-1", Long.MAX_VALUE);
+
+    earlier.execute(change.apply("born=1988-05-17"));
+    first.execute(change.apply("born=1988-05-17;do-not-contact=yes"));
+    later.execute(change.apply("born=1988-05-18"));
+    assertThat(later).matches(isHidden.negate());
+    later.execute(change.apply("born=1988-05-17"));
+    assertThat(List.of(earlier, later)).allMatch(isHidden);
+
+    later.execute(change.apply("do-not-contact=no"));
+    assertThat(later).matches(isHidden.negate());
+    first.execute(
+        new ContactCommand.ChangeContactDetails(
+            "relative-1", Map.of("safety-warning", text(WARNING))));
+    assertThat(later).matches(isHidden);
   }
 }
