@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.domain.body.Actor;
@@ -66,9 +67,35 @@ final class RestrictedQuotations {
         .flatMap(recorded -> recorded.quotations().stream())
         .filter(quoted -> restricted.test(quoted.source()) || addresses.contains(quoted.source()))
         .forEach(quotations::add);
-    texts.stream().filter(text -> isLeftByErasure(text.answer())).forEach(this::followErasure);
+    List<AnswerText> left = texts.stream().filter(text -> isLeftByErasure(text.answer())).toList();
+    // What is left is also read in the original's place, whose recorded positions no longer apply.
+    List<AnswerText> replacing =
+        left.stream()
+            .filter(text -> valueOf(text.answer()).equals(valueOf(original(text.answer()))))
+            .toList();
+    replacing.forEach(
+        text -> quotations.removeIf(quoted -> quoted.answer().equals(original(text.answer()))));
+    left.forEach(this::followErasure);
+    for (AnswerText text : replacing) {
+      for (QuotedWords quoted : quotationsIn(text)) {
+        quotations.add(
+            new QuotedWords(
+                original(text.answer()),
+                quoted.cell(),
+                quoted.from(),
+                quoted.to(),
+                quoted.source()));
+      }
+    }
     collectSentences();
     findQuotations();
+  }
+
+  private Optional<Value> valueOf(AnswerKey answer) {
+    return journal
+        .find(answer.place())
+        .map(known -> known.entry().event().answers().get(answer.field()))
+        .map(Value::open);
   }
 
   private void followErasure(AnswerText text) {
