@@ -20,6 +20,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -113,8 +114,9 @@ public record CaseViewBuilder(RequestContext request) {
     Authority today = request.authority();
     Framework framework = request.caller().framework();
     return !new AccessManagementRights(framework, today, current, request.person())
-        .managedAgencies(caseFile)
-        .isEmpty();
+            .managedAgencies(caseFile)
+            .isEmpty()
+        && !new AccessRules(caseFile, current).onlyLeadsContact(request.person());
   }
 
   private static boolean isSeen(CaseView.MeetingLink link, VisibleCase visible) {

@@ -40,6 +40,14 @@ public sealed interface Owner {
   /** Returns whether the person may act for this owner on that day. */
   boolean isHeldBy(PersonId person, LocalDate day, ResolutionContext in);
 
+  /** Whether it is held by working for an agency. */
+  default boolean isAgency() {
+    return this instanceof OfAgency
+        || this instanceof AgencyTagged
+        || this instanceof ByAgency
+        || this instanceof WhoeverReferred;
+  }
+
   /**
    * The context needed to resolve who may act for an owner.
    *

@@ -57,6 +57,25 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     return decisions(person -> profile).apply(profile.person());
   }
 
+  /** Whether they are in the case only as the family's lead contact, and so act for no agency. */
+  public boolean onlyLeadsContact(PersonId person) {
+    if (!Contacts.lead(caseFile.journal()).equals(Optional.of(person))) {
+      return false;
+    }
+    AccessProfile profile = profile(person);
+    return profile.everyCase().isEmpty()
+        && !AccessRecord.of(caseFile.journal()).hasGrantOn(person, profile.day())
+        && parties().all().stream()
+            .map(Party::code)
+            .filter(profile.parties()::contains)
+            .allMatch(Parties.person(person)::equals);
+  }
+
+  /** Whether they can open the case and act in it for an agency that they work for. */
+  public boolean admitsForAgency(PersonId person) {
+    return of(person).open() && !onlyLeadsContact(person);
+  }
+
   AccessProfile profile(PersonId person) {
     return AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
   }

@@ -40,6 +40,7 @@ final class CaseReader {
   private final PersonId person;
   private final Authority authority;
   private final boolean audits;
+  private final boolean onlyLeadsContact;
   private final Set<String> reviews;
   private final Map<String, Boolean> reviewerOf = new HashMap<>();
   private @Nullable Set<Long> sharedDocuments;
@@ -53,6 +54,7 @@ final class CaseReader {
     this.authority = caseFile.authorityAt(assessment.about());
     this.audits = authority.partnershipWidePost(person).isPresent();
     AccessRules rules = new AccessRules(caseFile, assessment);
+    this.onlyLeadsContact = rules.onlyLeadsContact(person);
     this.reviews =
         audits ? Set.of() : rules.reviewsReadBy(profile.orElseGet(() -> rules.profile(person)));
   }
@@ -102,7 +104,7 @@ final class CaseReader {
   }
 
   boolean represents(String agency) {
-    return authority.represents(person, agency);
+    return !onlyLeadsContact && authority.represents(person, agency);
   }
 
   boolean wrote(JournalEntry entry) {
@@ -295,7 +297,11 @@ final class CaseReader {
   }
 
   boolean ownsAction(String action) {
-    return assessment.plan().action(action).filter(found -> represents(found.agency())).isPresent();
+    return assessment
+        .plan()
+        .action(action)
+        .filter(found -> authority.represents(person, found.agency()))
+        .isPresent();
   }
 
   /**
@@ -316,6 +322,7 @@ final class CaseReader {
   private boolean wasNotified(ReviewStatus review, Step step) {
     return step instanceof Step.Obligation notice
         && notice.recipients().stream()
+            .filter(this::mayHold)
             .anyMatch(
                 told -> new RecipientResolver(caseFile, assessment, review).includes(told, person));
   }
@@ -324,11 +331,16 @@ final class CaseReader {
     return new ReviewAgencies(caseFile, assessment.knownAt(), review);
   }
 
+  private boolean mayHold(Owner owner) {
+    return !(onlyLeadsContact && owner.isAgency());
+  }
+
   boolean holds(Owner owner, ReviewStatus review) {
     if (owner instanceof Owner.EachInvolvedAgency) {
       return agencies(review).involved().stream().anyMatch(this::represents);
     }
-    return caseFile
+    return mayHold(owner)
+        && caseFile
             .frameworkOf(review)
             .filter(
                 version ->

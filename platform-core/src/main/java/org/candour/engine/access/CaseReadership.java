@@ -33,4 +33,9 @@ public final class CaseReadership implements Readership {
     return !OutstandingDeclarations.by(person, caseFile, assessment).isEmpty()
         && new AccessRules(caseFile, assessment).of(person).open();
   }
+
+  @Override
+  public boolean onlyLeadsContact(CaseFile caseFile, Assessment assessment, PersonId person) {
+    return new AccessRules(caseFile, assessment).onlyLeadsContact(person);
+  }
 }

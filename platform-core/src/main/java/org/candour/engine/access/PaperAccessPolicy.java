@@ -61,6 +61,10 @@ public record PaperAccessPolicy(
         paper.seenBy().stream()
             .filter(
                 access ->
+                    !(access.owner().isAgency()
+                        && new AccessRules(caseFile, now).onlyLeadsContact(person)))
+            .filter(
+                access ->
                     access.owner() instanceof Owner.EachInvolvedAgency
                         ? representsInvolvedAgency(person, authority)
                         : access.owner().isHeldBy(person, authority.day(), seats))

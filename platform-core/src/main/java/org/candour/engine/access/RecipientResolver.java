@@ -190,7 +190,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
             person ->
                 authority.represents(person, agency)
                     && !authority.isBusinessUnit(person)
-                    && new AccessRules(caseFile, whole).of(person).open())
+                    && new AccessRules(caseFile, whole).admitsForAgency(person))
         : standIns.stream();
   }
 

@@ -42,6 +42,7 @@ record CaseContext(
     Assessment assessment,
     Framework framework,
     Authority authority,
+    boolean onlyLeadsContact,
     Proposal proposal) {
 
   EventTime happened() {
@@ -76,7 +77,7 @@ record CaseContext(
 
   /** No agency has been named yet, so any agency may consider itself involved. */
   boolean holdsBeforeReferral(Owner owner) {
-    return isHeldBy(owner, person());
+    return isHeldBy(owner, person()) && !(owner.isAgency() && onlyLeadsContact());
   }
 
   /** Whether the step is the caller's. One that each agency answers belongs only to those asked. */
@@ -105,7 +106,7 @@ record CaseContext(
    * Returns whether the caller works for or holds a role for this agency. A scrutineer never does.
    */
   boolean worksFor(String agency) {
-    return authority.represents(person(), agency);
+    return authority.represents(person(), agency) && !onlyLeadsContact();
   }
 
   /** Returns whether the caller has a role that allows them to record case content. */

@@ -174,6 +174,11 @@ public final class CaseEventValidator {
       new RetentionValidator(context.authority(), context.proposal(), result)
           .validate(retentionEvent, caseFile.journal(), context.assessment());
     } else if (event instanceof FileAttached fileAttached) {
+      if (fileAttached.agency().isPresent() && context.onlyLeadsContact()) {
+        result.addViolation(
+            Reason.authority("You do not represent that agency in this case.")
+                .withRemedy("Ask its contact to attach the file."));
+      }
       new AttachmentValidator(context.authority(), context.proposal().by().person(), result)
           .validate(
               fileAttached,

@@ -61,7 +61,13 @@ public record CaseProposalValidator(
       Map<String, Value> answered = FactsAnswered.in(answering, framework.get());
       Assessment withKnownFacts = assessment.withFacts(answered);
       CaseContext context =
-          new CaseContext(then, withKnownFacts, framework.get(), authority, proposal);
+          new CaseContext(
+              then,
+              withKnownFacts,
+              framework.get(),
+              authority,
+              readership.onlyLeadsContact(then, assessment, proposal.by().person()),
+              proposal);
       CaseEventValidator.validate(event, context, then, readership, result);
       SittingValidator.validate(event, context, readership, result);
       new DocumentValidator(withKnownFacts, then.journal(), result).validate(event);

@@ -40,6 +40,7 @@ final class NoticeValidator {
         context.assessment(),
         context.framework(),
         context.authority(),
+        context.onlyLeadsContact(),
         new Proposal(
             proposal.events(),
             proposal.happened(),

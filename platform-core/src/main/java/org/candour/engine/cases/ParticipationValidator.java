@@ -105,7 +105,9 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
               .withRemedy("Ask the business unit to set it."));
       return false;
     }
-    boolean names = AccessManagementRights.isContact(by, agency, context.authority(), caseFile);
+    boolean names =
+        context.worksFor(agency)
+            && AccessManagementRights.isContact(by, agency, context.authority(), caseFile);
     if (!names) {
       result.addViolation(
           Reason.authority(

@@ -14,6 +14,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReturnProposal;
@@ -120,7 +121,9 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
     if (task.owner().isBusinessUnit()) {
       return authority.isBusinessUnit(person);
     }
-    if (task.owner().agency().isPresent() && authority.isIndependentChair(person)) {
+    if (task.owner().agency().isPresent()
+        && (authority.isIndependentChair(person)
+            || new AccessRules(caseFile, assessment).onlyLeadsContact(person))) {
       return false;
     }
     if (task.kind().isForAgency()) {

@@ -57,6 +57,19 @@ record CaseAccessSql(PartnershipId partnership, AccessScope to) {
 
   /** Returns the condition that the user is a party to the case or has access to all cases. */
   String hasAccess(String column, List<Object> values) {
+    return hasAccess(column, "", values);
+  }
+
+  /** Like {@link #and}, but being named in a case in person does not bring an agency's tasks. */
+  String andTask(String column, String owner, List<Object> values) {
+    String party =
+        " and (q.party not like 'person:%' or q.valid_until is not null or "
+            + owner
+            + " not like 'agency:%')";
+    return " and " + notExcluded(column, values) + " and " + hasAccess(column, party, values);
+  }
+
+  private String hasAccess(String column, String party, List<Object> values) {
     if (to.everyCase()) {
       return "true";
     }
@@ -68,6 +81,7 @@ record CaseAccessSql(PartnershipId partnership, AccessScope to) {
     }
     return "(select 1"
         + partyRows("primary", values)
+        + party
         + " and q.case_id = "
         + column
         + " limit 1) = 1";

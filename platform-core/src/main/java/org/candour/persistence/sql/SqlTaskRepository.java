@@ -72,7 +72,9 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     /** Returns the text, starting with "and", limited to the cases that the scope can open. */
     String in(PartnershipId partnership, AccessScope scope, List<Object> parameters) {
       parameters.addAll(values);
-      return " and " + text + new CaseAccessSql(partnership, scope).and("r.subject", parameters);
+      return " and "
+          + text
+          + new CaseAccessSql(partnership, scope).andTask("r.subject", "r.owes", parameters);
     }
 
     /** Those who see every case never answer for the agency that employs them. */

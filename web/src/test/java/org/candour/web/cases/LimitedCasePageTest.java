@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.inOrder;
 
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +18,11 @@ import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.Sample;
 import org.candour.web.TestPageRenderer;
@@ -105,11 +109,13 @@ class LimitedCasePageTest {
     CasePageFixture fixture = CasePageFixture.withStep("kent", "family-told");
     PersonId lead = fixture.contactFor("education");
     fixture.with(
-        new FamilyEvent.RelativeAdded("relative-1", Map.of("name", new Value.Text("Ann Reed"))),
+        new FamilyEvent.RelativeAdded(
+            "relative-1",
+            Map.of("name", new Value.Text("Ann Reed"), "do-not-contact", new Value.YesNo(true))),
         new ContactEvent.FamilyContactNamed(lead));
     fixture.declare(lead);
     assertThat(render(fixture.seenBy(lead)))
-        .contains("/contacts\"", "You do not need to do anything");
+        .contains("/contacts\"", "You do not need to do anything", "Do not contact");
 
     fixture.with(
         new ContactEvent.PromiseMade(
@@ -132,6 +138,26 @@ class LimitedCasePageTest {
     assertThat(render(view))
         .containsPattern(inOrder("Who this is about", ">Case details</h3>", "<dl"))
         .containsPattern(">The child died</dt><dd[^>]*>No</dd>");
+  }
+
+  @Test
+  void tells_an_agency_that_has_replied_what_to_search_for_again() {
+    CasePageFixture fixture = CasePageFixture.withStep("kent", "agency-summaries").advance();
+    StepStatus step =
+        fixture.view().assessment().step("review-1", "agency-summaries").orElseThrow();
+    Step.Obligation duty = (Step.Obligation) step.step();
+    String agency = Collections.min(step.agencies());
+    PersonId contact = fixture.contactFor(agency);
+    fixture.reported(
+        new ProgressEvent.StepDone(
+            "review-1",
+            duty.id(),
+            Optional.of(agency),
+            duty.answers().stream().map(option -> option.id()).findFirst(),
+            CasePageFixture.answers(duty.questions(), 0, true)));
+    fixture.declare(contact);
+
+    assertThat(render(fixture.seenBy(contact))).contains("search again");
   }
 
   @Test

@@ -16,6 +16,7 @@ import org.candour.application.common.store.PersonRow;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.access.Parties;
 import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.participants.AccessRecord;
@@ -32,6 +33,9 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
 
   /** Returns the agencies for which the person may name representatives. */
   List<AgencyRepresentatives> namedBy(PersonId person) {
+    if (new AccessRules(opened.caseFile(), opened.assessment()).onlyLeadsContact(person)) {
+      return List.of();
+    }
     Authority authority = request.authority();
     return toViews(
         new AccessManagementRights(

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.validation.Authority;
 
 /** Finds the other people who represent an agency and have access to the case. */
@@ -15,7 +15,7 @@ record AgencyColleagueFinder(RequestContext request, RequestContext.OpenedCase o
         .map(PersonId::new)
         .filter(person -> !person.equals(request.caller().user().person()))
         .filter(person -> authority.represents(person, agency) && !authority.isBusinessUnit(person))
-        .filter(person -> Engine.checkAccess(opened.caseFile(), opened.assessment(), person).open())
+        .filter(new AccessRules(opened.caseFile(), opened.assessment())::admitsForAgency)
         .sorted(Comparator.comparing(PersonId::value))
         .toList();
   }

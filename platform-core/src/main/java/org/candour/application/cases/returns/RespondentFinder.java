@@ -16,6 +16,7 @@ import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.participants.ContactConflict;
 import org.candour.engine.validation.Authority;
@@ -39,6 +40,7 @@ final class RespondentFinder {
   /** The business unit, the scrutineer and an independent chair never owe a return. */
   Respondents of(String agency) {
     Optional<PersonId> lead = Engine.access(loaded.caseFile()).representativesOf(agency).contact();
+    AccessRules rules = new AccessRules(loaded.caseFile(), loaded.assessment());
     List<OrganisationContact> all = contacts.of(agency);
     return new Respondents(
         all.stream()
@@ -46,6 +48,7 @@ final class RespondentFinder {
             .filter(contact -> authority.partnershipWidePost(contact.person()).isEmpty())
             .filter(contact -> !authority.isIndependentChair(contact.person()))
             .filter(contact -> access.apply(contact.person()).open())
+            .filter(contact -> !rules.onlyLeadsContact(contact.person()))
             .sorted(Comparator.comparing(contact -> !lead.equals(Optional.of(contact.person()))))
             .toList(),
         all.stream()

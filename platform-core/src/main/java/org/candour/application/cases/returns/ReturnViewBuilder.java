@@ -17,6 +17,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
@@ -34,6 +35,8 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     return request.caller().agencies().contains(agency)
         && !request.caller().inBusinessUnit()
         && !request.caller().scrutineer()
+        && !new AccessRules(opened.caseFile(), opened.assessment())
+            .onlyLeadsContact(request.person())
         && opened.undeclared().isEmpty();
   }
 

@@ -23,6 +23,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -159,13 +160,13 @@ public final class ReturnNotifier {
   private static Stream<PersonId> peopleOf(
       List<String> asked, CommandContext context, UpdatedCase update) {
     Authority authority = context.authority();
-    Function<PersonId, AccessDecision> access =
-        Engine.accessChecker(
+    AccessRules access =
+        new AccessRules(
             context.data().asCaseFile(update.caseId(), update.journal()), update.after());
     return MailEnqueuer.of(context.request()).reachablePeople().stream()
         .filter(person -> authority.partnershipWidePost(person).isEmpty())
         .filter(person -> asked.stream().anyMatch(agency -> authority.represents(person, agency)))
-        .filter(person -> access.apply(person).open());
+        .filter(access::admitsForAgency);
   }
 
   private static boolean replacesIdentity(

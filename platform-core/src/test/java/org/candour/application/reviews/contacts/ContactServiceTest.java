@@ -7,13 +7,16 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.Families;
+import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
@@ -268,5 +271,19 @@ class ContactServiceTest {
     assertThat(contacts.person("subject").orElseThrow().doNotContact())
         .as("a subject who is the suspect")
         .isTrue();
+  }
+
+  @Test
+  void the_lead_is_not_given_the_return_that_their_employer_owes(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    at.appoint("lead", "council", "agency", Optional.empty());
+    String reference = DecidedCase.referred(at);
+    at.onCase("manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("council")));
+    at.onCase("manager", reference, new ContactCommand.NameFamilyContact(new PersonId("lead")));
+
+    assertThat(at.casework().lists().work(at.user("director"), true, 1).toString())
+        .contains(reference);
+    assertThat(at.casework().lists().work(at.user("lead"), true, 1).toString())
+        .doesNotContain(reference);
   }
 }

@@ -24,6 +24,7 @@ import org.candour.application.StubPolicyTextService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
@@ -32,6 +33,8 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReturnChangeCommand;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.meetings.minutes.MinutesPart;
@@ -364,5 +367,58 @@ class RestrictedAnswersTest {
         .singleElement()
         .asString()
         .contains("an agency has restricted it");
+  }
+
+  @Test
+  void is_still_withheld_exactly_once_a_name_before_it_is_erased(TestStore db) {
+    sent(db);
+    council.restrict("intelligence");
+    council
+        .at()
+        .onCase(
+            "manager",
+            council.reference(),
+            new FamilyCommand.AddRelative(Map.of("name", new Value.Text("Cosima Thackeray"))));
+    var name = new ErasureCommand.Erase.Answer(council.seenBy("manager").history().size(), "name");
+    done(at.save("manager", "analysis", "Thackeray did not visit. " + SECRET + " So be it.", 0));
+
+    council
+        .at()
+        .onCase(
+            "manager", council.reference(), new ErasureCommand.Erase(List.of(name), "In error."));
+
+    assertThat(paper("manager"))
+        .contains(
+            Value.Erased.MARKER + " did not visit. " + RestrictedWords.MARKER + ". So be it.");
+    assertThat(List.copyOf(council.seenBy("manager").withoutRestricted().history()).toString())
+        .doesNotContain("neighbour", "fears");
+  }
+
+  @Test
+  void is_closed_to_a_colleague_who_only_leads_contact_with_the_family(TestStore db) {
+    sent(db);
+    council.restrict("intelligence");
+    council.at().appoint("lead", "council", "agency", Optional.empty());
+    TenantUser lead = at.user("lead");
+    council
+        .at()
+        .onCase(
+            "manager", council.reference(), new ContactCommand.NameFamilyContact(lead.person()));
+
+    assertThat(List.copyOf(council.seenBy("lead").history()).toString())
+        .doesNotContain(OPEN, SECRET);
+    assertThat(council.seenBy("lead").accessManagement().canManage()).isFalse();
+    assertThat(
+            at.casework()
+                .returns()
+                .view(lead, new ReturnLocator(council.reference(), REVIEW, "returns", "council")))
+        .isEmpty();
+    var lift =
+        new ReturnChangeCommand.RestrictReturn(REVIEW, "returns", "council", Set.of(), Set.of());
+    assertThat(
+            at.casework()
+                .returnChanges()
+                .execute(lead, council.reference(), lift, CommandOptions.now()))
+        .isNotInstanceOf(Outcome.Done.class);
   }
 }

@@ -22,10 +22,10 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
-import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relatives;
 import org.candour.engine.validation.Journal;
@@ -34,6 +34,7 @@ import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.cases.KnownFactsPage;
+import org.candour.web.cases.family.FamilyMemberView;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -49,6 +50,7 @@ import org.candour.web.reviews.documents.DocumentUrls;
  * @param tasks their tasks other than the requests
  * @param reports the signed-off reports that their body receives
  * @param sent what they or their agency have sent, each linked to where it can be read
+ * @param replied whether their agency has sent a return, and so may be asked to search again
  * @param actions their agency's actions, other than those that are their tasks
  * @param colleagues the URL for giving a colleague access; empty if they may not
  */
@@ -63,6 +65,7 @@ public record LimitedCasePage(
     List<Outcome> outcomes,
     List<Link> reports,
     List<Link> sent,
+    boolean replied,
     List<Link> actions,
     String colleagues,
     List<ContactCard> contact,
@@ -78,7 +81,7 @@ public record LimitedCasePage(
   public record About(List<Person> people, List<Person> adults, List<AnswerLine> details) {}
 
   /** A person to look up in the agency's records. Unknown details are empty. */
-  public record Person(String name, String born, String description) {}
+  public record Person(String name, String born, String description, FamilyMemberView member) {}
 
   /** A decision that they have been notified of. */
   public record Outcome(String label, String decided) {}
@@ -105,6 +108,9 @@ public record LimitedCasePage(
         view.assessment().reviews().stream().flatMap(LimitedCasePage::outcomes).toList(),
         reports(view),
         sent(view, head.base()),
+        view.assessment().matter().isEmpty()
+            && AgencyReturn.in(view.assessment()).stream()
+                .anyMatch(asked -> asked.status().isAnswered()),
         view.assessment().plan().actions().stream()
             .map(action -> link(action, head.base()))
             .filter(link -> tasks.stream().noneMatch(task -> task.href().equals(link.href())))
@@ -138,7 +144,7 @@ public record LimitedCasePage(
     for (FamilyMember member : view.family().householdFirst()) {
 
       List<Person> group = isChild(member, today) ? people : adults;
-      group.add(person(member, view.family()));
+      group.add(person(member, view));
     }
     return new About(people, adults, details(view));
   }
@@ -171,7 +177,13 @@ public record LimitedCasePage(
     return subject.names().stream()
         .findFirst()
         .or(() -> Optional.of(each.name()).filter(name -> several))
-        .map(name -> new Person(name, born, role + death(each.member()) + otherNames + address));
+        .map(
+            name ->
+                new Person(
+                    name,
+                    born,
+                    role + death(each.member()) + otherNames + address,
+                    FamilyMemberView.of(view, each.member())));
   }
 
   private static String death(FamilyMember member) {
@@ -187,17 +199,18 @@ public record LimitedCasePage(
             .isPresent();
   }
 
-  private static Person person(FamilyMember member, Family family) {
+  private static Person person(FamilyMember member, CaseView view) {
     return new Person(
         member.displayName(),
         member
             .born()
             .map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText())
             .orElse(""),
-        family.relationshipOf(member)
+        view.family().relationshipOf(member)
             + death(member)
             + member.otherNames().map(names -> ". Also known as " + names).orElse("")
-            + member.address().map(address -> ". " + address).orElse(""));
+            + member.address().map(address -> ". " + address).orElse(""),
+        FamilyMemberView.of(view, member));
   }
 
   /** Omits the names and date of birth, which the page already shows. */
