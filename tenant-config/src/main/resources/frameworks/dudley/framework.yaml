@@ -14,6 +14,7 @@ changes: >-
   A scoping return asks about the facts and the agency's involvement in one question.
   The report takes the facts of the case from the referral.
   If the Independent Chair decides on other steps, the case stays open until they are taken.
+  If the Chair does not endorse a rapid review's outcome, that is a challenge, which must be answered.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -631,7 +632,7 @@ reviews:
         assumed: This applies because Dudley has an Independent Chair. The report can be sent to the national Panel before the Chair responds.
         outcomes:
           endorses: { name: Endorses the outcome, then: goes on }
-          does-not-endorse: { name: Does not endorse the outcome, then: goes on }
+          does-not-endorse: { name: Does not endorse the outcome, then: goes on, may be reconsidered: yes }
         silence means: waits
         guidance: ["Read the decision and its reasons. The report can go to the national Panel before you respond."]
         asks:

@@ -512,7 +512,7 @@ examples:
     rules: [ST-G-02, ST-S-01]
     from: scr-carried-out
     when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }
-    then: { steps: { family-shown-report: open, family-told-date: not asked, scr-published: not asked } }
+    then: { steps: { family-shown-report: open, family-told-date: not asked, scr-published: waits } }
 
   scr-revised:
     name: A version of the Serious Case Review attached after sign-off goes to the Board again

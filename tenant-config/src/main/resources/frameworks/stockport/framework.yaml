@@ -14,7 +14,7 @@ changes: >-
   Each owner is emailed their action to accept, so nobody has a task to ask them.
   Telling the family, inviting them and recording what they say are one task, as are inviting and hearing practitioners.
   Form A asks what happened first. It no longer repeats the telephone number, or asks separately for the safeguarding lead's view.
-  No deadline has changed, and the same people make each decision.
+  A case is due at the next panel, or after two months if that is sooner. The same people make each decision.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -434,8 +434,10 @@ reviews:
             says: The panel meets every two months, on dates scheduled in advance.
             cites: Policy, Frequency
             level: remind
-            assumed: “Bi-monthly” means every two months. An extra panel is convened if a case is likely to meet the criteria for a Serious Case Review.
-            by: next meeting in the calendar of learning-and-improvement-panel
+            assumed: “Bi-monthly” means every two months, so no case should wait longer than that. An extra panel is convened if a case is likely to meet the criteria for a Serious Case Review.
+            earliest of:
+              - { by: next meeting in the calendar of learning-and-improvement-panel }
+              - { within: 2 months, of: referral }
         options:
           scr-consideration: { name: Serious Case Review consideration, counts as: statutory-review-considered }
           malr: { name: Multi-Agency Learning Review, counts as: learning-review }
@@ -590,6 +592,7 @@ reviews:
         task: Notify Ofsted and the national panel
         done: Ofsted and the national panel notified
         who: board-chair
+        phase: Serious Case Review, commissioning
         stage: Decision
         after: [{ chair-decision: scr }]
         rule: ST-K-01
@@ -747,7 +750,7 @@ reviews:
         done: Serious Case Review published
         who: head-of-safeguarding
         stage: Publication
-        when: { fact: publication, if not known: no }
+        when: { fact: publication }
         after: [scr-publication]
         rule: ST-G-02
         also carries: [ST-P-01]

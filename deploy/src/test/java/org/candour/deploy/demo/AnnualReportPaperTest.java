@@ -7,6 +7,7 @@ import static org.candour.deploy.publication.PublishingCase.done;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,10 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.QuotableFigure;
@@ -27,6 +31,8 @@ import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.ReportStyle;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
@@ -284,6 +290,79 @@ class AnnualReportPaperTest {
 
   private static GeneratedPaper paper(TenantUser unit, int year) {
     return fixture.casework.periodReports().paper(unit, key(unit, year)).orElseThrow();
+  }
+
+  @Test
+  void its_draft_says_that_a_waiting_referral_is_not_yet_counted() {
+
+    fixture
+        .installation
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              tx.repository(PublicReferralRepository.class)
+                  .add(
+                      DUDLEY.partnership(),
+                      new PublicReferralRow(
+                          "R-AAAA-AAAA",
+                          "child-rapid-review",
+                          7,
+                          Instant.parse("2026-03-31T12:00:00Z"),
+                          PublicReferralRow.State.WAITING,
+                          false,
+                          Optional.empty()),
+                      new PublicReferralRepository.Content(
+                          ByteString.utf8(
+                              "{\"type\":\"child-rapid-review\",\"agency\":\"\",\"facts\":{},\"answers\":{}}"),
+                          List.of(),
+                          ""),
+                      ByteString.utf8("waiting"),
+                      Optional.empty());
+              return true;
+            });
+
+    assertThat(
+            fixture
+                .casework
+                .periodReports()
+                .view(DUDLEY, key(DUDLEY, 2025))
+                .orElseThrow()
+                .gaps()
+                .toString())
+        .contains("Accept or decline");
+  }
+
+  @Test
+  void its_draft_is_read_whole_by_an_independent_chair_who_is_asked_for_a_section() {
+    TenantUser unit = user("stockport", "fiona-grant");
+    TenantUser chair = user("stockport", "judith-mayer");
+    ReportKey key = new ReportKey("partners-yearly-report", "2002-04");
+    LocalDate due = ReportingFixture.TODAY.plusMonths(1);
+    fixture
+        .casework
+        .matters()
+        .open(
+            unit,
+            key.type(),
+            Map.of(
+                "title",
+                new Value.Text("The report"),
+                PeriodReportTemplate.PERIOD_DATE,
+                new Value.Moment(new OnDate(LocalDate.of(2002, 4, 1))),
+                "report-due",
+                new Value.Moment(new OnDate(due))),
+            CommandOptions.now());
+    fixture
+        .casework
+        .periodReports()
+        .execute(
+            unit,
+            key,
+            new PeriodReportCommand.RequestSection("scrutiny", chair.person(), due),
+            CommandOptions.now());
+
+    assertThat(fixture.casework.periodReports().view(chair, key).orElseThrow().sections())
+        .hasSizeGreaterThan(1);
   }
 
   private static ReportKey key(TenantUser unit, int year) {

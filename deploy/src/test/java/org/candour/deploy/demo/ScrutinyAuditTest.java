@@ -69,6 +69,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.web.cases.ReferralSummary;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -813,5 +814,44 @@ class ScrutinyAuditTest {
                     new BeginScrutinyAudit("decision-audit"),
                     CommandOptions.now())))
         .contains("Your role");
+  }
+
+  @Test
+  void a_worksheet_times_the_sending_and_says_when_the_referral_is_withheld() throws Exception {
+    copy("dudley");
+    TenantUser unit = user("dudley", "angela-dunn");
+    String tyler =
+        casework.lists().cases(unit, "", 1).rows().stream()
+            .filter(row -> row.toString().contains("Tyler"))
+            .findFirst()
+            .orElseThrow()
+            .reference();
+    requireSuccess(
+        casework
+            .cases()
+            .execute(
+                unit,
+                tyler,
+                new DecisionCommand.Endorse("review-1", "national-panel", "endorses", Map.of()),
+                CommandOptions.now()));
+    TenantUser chair = user("dudley", "robert-okafor");
+    String audit = begin(chair, "decision-audit");
+    List<String> sample =
+        references(
+            work(
+                chair,
+                audit,
+                new TakeScrutinySample(
+                    new SamplingFrame(TODAY.minusYears(3), TODAY, Optional.of("rapid review")),
+                    1,
+                    "1",
+                    false)));
+    CaseView view = casework.cases().view(chair, sample.get(0)).orElseThrow();
+    Worksheet sheet = audits.worksheet(chair, audit, 1).orElseThrow();
+
+    assertThat(sheet.findings().toString() + sheet.papers())
+        .contains("Send the report to the national Panel", "You cannot read this referral.");
+    assertThat(ReferralSummary.of(view.assessment().reviews().get(0), view, "").get(0).text())
+        .isEqualTo("You cannot read this referral.");
   }
 }

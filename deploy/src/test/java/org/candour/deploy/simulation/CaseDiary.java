@@ -22,11 +22,13 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -43,6 +45,8 @@ final class CaseDiary {
   private final TalliedReview tallied;
   private final Map<Long, LocalDate> acts = new HashMap<>();
   private final Set<String> chosen = new HashSet<>();
+  private Optional<DecisionOption> firstOutcome = Optional.empty();
+  private LocalDate firstDecided = TalliedReview.NEVER;
 
   CaseDiary(TalliedReview tallied) {
     this.tallied = tallied;
@@ -65,10 +69,31 @@ final class CaseDiary {
     state.file().journal().stream().forEach(entry -> acts.putIfAbsent(entry.sequence(), today));
     ReviewStatus review = state.assessment().reviews().get(0);
     Optional<ReviewOutcome> outcome = ReviewOutcome.of(review);
-    tallied.outcome = outcome.flatMap(CaseDiary::option);
-    tallied.decided = finished(outcome.map(ReviewOutcome::decision).stream().toList());
+    // What was sent to an outside body stands, unless the decision is then changed.
+    boolean sentBack =
+        review.steps().stream()
+            .anyMatch(
+                status -> isOutsideEndorsement(status.step()) && status.history().sentBack() > 0);
+    Optional<DecisionOption> option = outcome.flatMap(CaseDiary::option);
+    if (sentBack && (option.isEmpty() || option.equals(firstOutcome))) {
+      tallied.outcome = firstOutcome;
+      tallied.decided = firstDecided;
+    } else {
+      tallied.outcome = option;
+      tallied.decided = finished(outcome.map(ReviewOutcome::decision).stream().toList());
+    }
     followCalendar(state);
-    tallied.limitMet = finished(underFirstLimit(review));
+    if (!sentBack) {
+      firstOutcome = tallied.outcome;
+      firstDecided = tallied.decided;
+      tallied.limitMet = finished(underFirstLimit(review));
+    }
+    tallied.acceptedAsComplete =
+        review
+            .closed()
+            .flatMap(ReviewEnding::by)
+            .filter(CaseDiary::isOutsideEndorsement)
+            .isPresent();
     tallied.signedOff = signedOff(review);
     tallied.closed = closed(review, today);
     tallied.delays = review.delays();
@@ -76,6 +101,10 @@ final class CaseDiary {
     review.steps().stream()
         .filter(StepStatus::doneOutside)
         .forEach(status -> released(status.step(), "", finished(List.of(status))));
+  }
+
+  private static boolean isOutsideEndorsement(Step step) {
+    return step instanceof Step.Endorsement && step.owner() instanceof Owner.Outside;
   }
 
   private void noteChoices(CaseState state, ReviewStatus review) {
@@ -137,7 +166,7 @@ final class CaseDiary {
 
   /** A deadline that had passed before the referral counts from the referral. */
   private List<LocalDate> passed(ReviewStatus review, Set<StepDeadline.State> states) {
-    return review.steps().stream()
+    return Stream.concat(review.steps().stream(), review.retired().stream())
         .flatMap(StepStatus::occurrences)
         .flatMap(step -> step.due().stream())
         .filter(due -> !due.target() && states.contains(due.state()))

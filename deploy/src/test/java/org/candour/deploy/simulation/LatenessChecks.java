@@ -28,6 +28,7 @@ import org.candour.domain.body.Agency;
 import org.candour.domain.body.Register;
 import org.candour.domain.time.DueDates;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.OutsideSendBack;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -40,8 +41,7 @@ final class LatenessChecks {
 
   /** These lapse or can be skipped, apart from a challenge, which is listed at once. */
   private static final Set<Task.Kind> NOT_OWED =
-      Set.of(
-          Task.Kind.BOOK_AHEAD, Task.Kind.SEND_PACK, Task.Kind.COMMENT, Task.Kind.ANSWER_CHALLENGE);
+      Set.of(Task.Kind.SEND_PACK, Task.Kind.COMMENT, Task.Kind.ANSWER_CHALLENGE);
 
   private final World world;
   private final Neglect neglect;
@@ -171,6 +171,13 @@ final class LatenessChecks {
         state.tasks().stream()
             .filter(task -> task.dueBefore().isEmpty() && !NOT_OWED.contains(task.kind()))
             .filter(task -> task.kind() != Task.Kind.CHASE || task.timing().from().isEmpty())
+            .filter(
+                task ->
+                    state
+                        .assessment()
+                        .review(task.review())
+                        .flatMap(review -> OutsideSendBack.awaiting(review, task.step()))
+                        .isEmpty())
             .map(task -> task.timing().since())
             .filter(since -> since.plusMonths(3).isBefore(list.day()))
             .distinct()

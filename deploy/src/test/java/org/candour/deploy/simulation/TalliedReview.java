@@ -40,6 +40,7 @@ final class TalliedReview {
   LocalDate closed = NEVER;
   LocalDate passedOn = NEVER;
   LocalDate withdrawn = NEVER;
+  boolean acceptedAsComplete;
   String limitLength = "None";
   List<Delay> delays = List.of();
 
@@ -64,7 +65,9 @@ final class TalliedReview {
   }
 
   LocalDate concluded() {
-    return Collections.min(List.of(signedOff, published));
+    return Collections.min(
+        List.of(
+            signedOff, published, acceptedAsComplete && closed.isAfter(decided) ? closed : NEVER));
   }
 
   void limitedBy(Optional<FirstLimit> first) {

@@ -79,10 +79,7 @@ public record PeriodReportTemplate(
      */
     public boolean isForScrutineer(Collection<String> scrutinyPosts, List<ReviewType> matters) {
       return author.orElse(null) instanceof Owner.HolderOf holder
-          && (scrutinyPosts.contains(holder.post())
-              || matters.stream()
-                  .flatMap(type -> ScrutinyRules.reportStep(type).stream())
-                  .anyMatch(step -> step.owner().equals(holder)));
+          && ScrutinyRules.scrutinises(holder, scrutinyPosts, matters);
     }
   }
 

@@ -1,5 +1,6 @@
 package org.candour.domain.pathway;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +61,15 @@ public record ScrutinyRules(
   /** Returns the duty that submitting the report completes, if the type is an audit. */
   public static Optional<Step> reportStep(ReviewType type) {
     return of(type).report().flatMap(type::step);
+  }
+
+  /** Whether a post is a scrutineer's, or audits decisions as one. */
+  public static boolean scrutinises(
+      Owner.HolderOf holder, Collection<String> scrutinyPosts, List<ReviewType> matters) {
+    return scrutinyPosts.contains(holder.post())
+        || matters.stream()
+            .flatMap(type -> reportStep(type).stream())
+            .anyMatch(step -> step.owner().equals(holder));
   }
 
   /** Returns the whole worksheet of an audit. Those with a rule are needed to complete it. */

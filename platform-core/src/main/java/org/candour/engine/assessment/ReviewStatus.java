@@ -36,7 +36,7 @@ import org.candour.domain.time.EventTime;
  * @param namedOn the day on which each agency was named as involved
  * @param withoutReport the steps that were recorded as signing off or publishing a report that is
  *     missing
- * @param former how it stood before it last moved to another version, if it has
+ * @param former how it stood before it last moved to another version or was sent back from outside
  * @param heldOpenBy the gap in its policy that its outcome has reached, so that it cannot end
  */
 public record ReviewStatus(
@@ -67,7 +67,8 @@ public record ReviewStatus(
   }
 
   /**
-   * Returns the steps that were completed or missed under an earlier version, and have since gone.
+   * Returns the steps that were completed or missed in its {@link #former} state, and have since
+   * gone or been reopened.
    */
   public List<StepStatus> retired() {
     return former.map(FormerVersion::retired).orElse(List.of());

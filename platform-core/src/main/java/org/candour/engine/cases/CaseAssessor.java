@@ -26,6 +26,7 @@ import org.candour.engine.assessment.EarliestDates;
 import org.candour.engine.assessment.InvitedReconsideration;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.OutsideSendBack;
 import org.candour.engine.assessment.OwnerVacancyCheck;
 import org.candour.engine.assessment.ReportSignOff;
 import org.candour.engine.assessment.ReviewEnding;
@@ -181,7 +182,17 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
       ReviewType type,
       Optional<ReviewEnding> ended) {
     ReviewJournalIndex review = whole.reopened(type);
-    Optional<VersionMove> move = whole.moved().flatMap(entry -> move(whole.id(), entry));
+    Optional<VersionMove> move =
+        whole
+            .moved()
+            .flatMap(
+                entry -> before(whole.id(), entry).map(was -> new VersionMove(was, entry, about)));
+    Optional<OutsideSendBack> sentBack =
+        OutsideSendBack.latest(type, whole)
+            .flatMap(
+                entry ->
+                    before(whole.id(), entry)
+                        .map(was -> new OutsideSendBack(was, entry.sequence())));
     StepReader steps =
         new DeemedAnswerResolver(type, about, move.map(made -> made.deemed(type)).orElse(Map.of()))
             .read(
@@ -191,7 +202,8 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                         framework, type, entries, index, caseFile.calendar(), at, silent, ended));
     List<StepStatus> underVersion =
         EarliestDates.apply(type, ClosureCap.apply(type, steps.all(), about));
-    List<StepStatus> all = move.map(made -> made.apply(underVersion)).orElse(underVersion);
+    List<StepStatus> moved = move.map(made -> made.apply(underVersion)).orElse(underVersion);
+    List<StepStatus> all = sentBack.map(back -> back.apply(moved)).orElse(moved);
     Optional<PolicyGap> gap = ended.isPresent() ? Optional.empty() : steps.gapReached();
     Optional<ReviewEnding> closed = steps.closed().filter(ending -> gap.isEmpty());
     Optional<ReviewEnding> last =
@@ -214,15 +226,19 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             index
                 .delays(review.id())
                 .until(last.map(ending -> ending.when().day()), () -> ReportSignOff.day(type, all)),
-            move.map(made -> made.former(type, all, review)),
+            sentBack
+                .filter(
+                    back -> back.sequence() > whole.moved().map(KnownEntry::sequence).orElse(0L))
+                .map(back -> back.former(all))
+                .or(() -> move.map(made -> made.former(type, all, review))),
             gap);
     return status
         .owedBy(responsible(framework, index, status))
         .lackingReportAt(MissingReport.steps(status, index.journal()));
   }
 
-  /** Reads one review, or the case's own duties, as it stood when it moved. */
-  private Optional<VersionMove> move(String review, KnownEntry entry) {
+  /** Reads one review, or the case's own duties, as it stood before an entry. */
+  private Optional<ReviewStatus> before(String review, KnownEntry entry) {
     CaseFile earlier = PreMigrationView.before(caseFile, entry.sequence());
     CaseAssessor then =
         new CaseAssessor(
@@ -234,8 +250,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             found ->
                 review.equals(ReviewType.OF_CASE)
                     ? then.caseDuties(index, found, List.of())
-                    : then.review(index, found))
-        .map(before -> new VersionMove(before, entry, about));
+                    : then.review(index, found));
   }
 
   private OwnerVacancyCheck responsible(

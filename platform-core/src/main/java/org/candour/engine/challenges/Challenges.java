@@ -9,6 +9,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
@@ -100,7 +101,10 @@ public record Challenges(Journal journal, Assessment assessment, FrameworkHistor
     return step.owner() instanceof Owner.HolderOf holder
         && frameworks
             .version(review.version())
-            .filter(version -> version.scrutinyPosts().contains(holder.post()))
+            .filter(
+                version ->
+                    ScrutinyRules.scrutinises(
+                        holder, version.scrutinyPosts(), version.matterTypes()))
             .isPresent();
   }
 

@@ -2,9 +2,12 @@ package org.candour.engine.meetings;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,6 +23,7 @@ import org.candour.domain.journal.AgendaEvent.InvitationEnded;
 import org.candour.domain.journal.AgendaEvent.Invited;
 import org.candour.domain.journal.AgendaEvent.ItemConcluded;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.journal.MeetingEvent.MeetingMoved;
@@ -56,6 +60,32 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         .reduce((earlier, later) -> later)
         .map(moved -> new MeetingCalled(called.meeting(), moved.startsAt(), called.mode()))
         .orElse(called);
+  }
+
+  /**
+   * Returns the days that deadlines count from. A day that was booked ahead and has passed still
+   * counts if its meeting is then put off, so that late work stays late.
+   */
+  public static List<LocalDate> deadlineDays(List<JournalEntry> journal) {
+    record Booking(LocalDate made, LocalDate day) {}
+    Map<String, Booking> booked = new HashMap<>();
+    List<LocalDate> days = new ArrayList<>();
+    for (JournalEntry entry : journal) {
+      LocalDate on = entry.metadata().happened().day();
+      Booking former = null;
+      if (entry.event() instanceof MeetingCalled called) {
+        booked.put(called.meeting(), new Booking(on, called.startsAt().day()));
+      } else if (entry.event() instanceof MeetingMoved moved) {
+        former = booked.put(moved.meeting(), new Booking(on, moved.startsAt().day()));
+      } else if (entry.event() instanceof MeetingCalledOff off) {
+        former = booked.remove(off.meeting());
+      }
+      if (former != null && on.isAfter(former.day()) && !former.made().isAfter(former.day())) {
+        days.add(former.day());
+      }
+    }
+    booked.values().forEach(booking -> days.add(booking.day()));
+    return days.stream().sorted().toList();
   }
 
   /** Returns the ids of cancelled meetings. */

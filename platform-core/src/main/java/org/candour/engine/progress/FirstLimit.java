@@ -157,11 +157,13 @@ public record FirstLimit(
     return PathwayOutline.of(type).measured().steps().stream()
         .flatMap(step -> step.limits().stream())
         .filter(limit -> !limit.target() && limit.onlyWhen().isEmpty())
+        .filter(
+            limit ->
+                limit.shape().anchors().stream()
+                    .flatMap(DeadlineAnchor::parts)
+                    .noneMatch(DeadlineAnchor.NextMeeting.class::isInstance))
         .flatMap(limit -> periods(limit.shape()))
         .filter(within -> within.anchor().parts().anyMatch(FirstLimit::isStartOfCase))
-        .filter(
-            within ->
-                within.anchor().parts().noneMatch(DeadlineAnchor.NextMeeting.class::isInstance))
         .map(within -> within.limit().from(new OnDate(received), calendar))
         .map(calculation -> of(calculation, calculation.day(), met))
         .max(Comparator.comparingLong(FirstLimit::span));

@@ -40,6 +40,8 @@ public record CaseReferral(
     Map<String, Value> answers,
     List<ReferredPerson> people,
     Optional<CaseReferral> acceptance) {
+  public static final String WITHHELD = "You cannot read this referral.";
+
   private static final Set<Meaning> ACCOUNTS =
       Set.of(Meaning.ACCOUNT, Meaning.PRESENT_SAFETY, Meaning.PROCEEDINGS);
 

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -21,6 +22,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReportSignOff;
+import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessRecord;
@@ -127,8 +129,7 @@ public final class CaseSummariser {
   private ReviewSummary.Route route(ReviewStatus review) {
     return new ReviewSummary.Route(
         review.steps().stream().anyMatch(StepStatus::doneOutside),
-        publishing(review.type()).findAny().isPresent()
-            || review.type().steps().stream().anyMatch(Step::signsOffDocument),
+        needsReport(review),
         assessment.reviews().stream()
             .flatMap(earlier -> handover(earlier, review).stream())
             .anyMatch(review.opened().day()::equals),
@@ -168,11 +169,23 @@ public final class CaseSummariser {
                     .map(outcome -> opened));
   }
 
+  /** An outside body that upholds the decision and ends the review has accepted it as complete. */
+  private static boolean needsReport(ReviewStatus review) {
+    return review
+            .closed()
+            .flatMap(ReviewEnding::by)
+            .filter(
+                step -> step instanceof Step.Endorsement && step.owner() instanceof Owner.Outside)
+            .isEmpty()
+        && (publishing(review.type()).findAny().isPresent()
+            || review.type().steps().stream().anyMatch(Step::signsOffDocument));
+  }
+
   private static boolean isFollowOn(ReviewStatus review) {
     return ReviewConcepts.FOLLOW_ON_TYPES.contains(review.type().concept());
   }
 
-  /** A decision counts as what it meant when it was made, unless it has been made again. */
+  /** A decision counts as what it meant when it was made, unless it has since been changed. */
   private static Optional<ReviewOutcome> outcomeAsDecided(
       ReviewStatus review, ReviewProgress progress) {
     return review
@@ -192,6 +205,14 @@ public final class CaseSummariser {
                 progress
                     .outcome()
                     .filter(latest -> latest.decided().start().isAfter(made.decided().start()))
+                    .filter(
+                        latest ->
+                            !latest.option().equals(made.option())
+                                || !latest
+                                    .decision()
+                                    .step()
+                                    .id()
+                                    .equals(made.decision().step().id()))
                     .isEmpty())
         .or(progress::outcome);
   }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.OutsideSendBack;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -24,7 +25,10 @@ import org.candour.engine.validation.KnownEntry;
 record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
 
   List<OwedTask> read(List<Task> tasks) {
-    List<OwedTask> dated = assessment.all().stream().flatMap(this::deadlines).toList();
+    List<OwedTask> dated =
+        assessment.all().stream()
+            .flatMap(review -> Stream.concat(deadlines(review), sentBack(review)))
+            .toList();
     List<PendingTask> pending = PendingTask.in(assessment);
     Stream<OwedTask> others =
         tasks.stream()
@@ -57,6 +61,26 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
                         timing(due),
                         clock.filter(due::equals).isPresent())),
         clock.filter(due -> !due.isOpen()).flatMap(due -> leftOnClock(review, due)).stream());
+  }
+
+  /** An outside body's disagreement is listed at once, as a challenge is. */
+  private static Stream<OwedTask> sentBack(ReviewStatus review) {
+    return review.steps().stream()
+        .filter(status -> status.state() == StepStatus.State.RETURNED)
+        .map(StepStatus::step)
+        .flatMap(
+            step ->
+                OutsideSendBack.awaiting(review, step.id())
+                    .map(
+                        day ->
+                            new OwedTask(
+                                review.review(),
+                                step.id(),
+                                "Reconsider the decision, which was sent back",
+                                Party.of(step.owner()),
+                                Timing.of(Kind.CHALLENGE, day),
+                                false))
+                    .stream());
   }
 
   /** A clock runs on after its longest step, until its other steps are done too. */
@@ -115,7 +139,7 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
         Optional.of(Timing.of(Kind.UNDATED, task.timing().since()))
             .filter(any -> task.dueBefore().isEmpty());
     return switch (task.kind()) {
-      case BOOK_AHEAD, SEND_PACK, COMMENT -> Optional.empty();
+      case SEND_PACK, COMMENT -> Optional.empty();
       case CHASE -> undated.filter(any -> task.timing().from().isEmpty());
       case ANSWER_CHALLENGE -> Optional.of(Timing.of(Kind.CHALLENGE, task.timing().since()));
       case RECHECK, REVIEW_DELAY, WRITE_SECTION, ANSWER_REQUEST ->

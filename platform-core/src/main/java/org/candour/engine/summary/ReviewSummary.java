@@ -96,7 +96,7 @@ public record ReviewSummary(
    * How a review began and how it can end.
    *
    * @param addedUnderWay whether some of its work was done before it was added to the service
-   * @param needsReport whether its policy has a report to sign off or publish
+   * @param needsReport whether it has a report to sign off or publish
    * @param followsOn whether it carries out the decision of an earlier review in its case
    * @param handedOver when a later review in its case began to carry out its decision
    * @param withdrawn when its published report was taken down, unless it is public again

@@ -5,9 +5,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseMeetingRow;
 import org.candour.application.common.store.MeetingItemRow;
@@ -82,20 +80,6 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
             + " order by starts_at",
         SqlMeetingRepository::meeting,
         List.of(partnership.value(), SqlTimestamps.forComparison(from)));
-  }
-
-  @Override
-  public Map<String, List<Instant>> calendar(PartnershipId partnership) {
-    return sql
-        .query(
-            "select body, meeting, starts_at, state, 0 as items from meeting where partnership = ?"
-                + " and state <> 'called-off' order by body, starts_at",
-            SqlMeetingRepository::meeting,
-            List.of(partnership.value()))
-        .stream()
-        .collect(
-            Collectors.groupingBy(
-                MeetingRow::body, Collectors.mapping(MeetingRow::startsAt, Collectors.toList())));
   }
 
   @Override

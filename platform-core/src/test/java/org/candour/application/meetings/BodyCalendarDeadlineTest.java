@@ -48,6 +48,8 @@ import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @OnDatabase
 @DisplayName("A step is due five working days before a body's next meeting, whatever its agenda")
@@ -229,5 +231,33 @@ class BodyCalendarDeadlineTest {
         .flatMap(ReviewSummary::conduct)
         .orElseThrow()
         .count(ReviewFigures.Concern.LATE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void and_stays_if_the_meeting_is_put_off_after_its_day(boolean cancelled, TestStore db) {
+    Office office = Office.staffed(db);
+    String reference = office.refer();
+    String meeting =
+        done(office
+                .casework()
+                .meetings()
+                .call(office.user(), "board", THURSDAY, MeetingMode.IN_ROOM, CommandOptions.now()))
+            .status()
+            .meeting();
+
+    done(
+        new Casework(db.store(), office.cache(), () -> Instant.parse("2026-01-30T10:00:00Z"))
+            .meetings()
+            .execute(
+                office.user(),
+                "board",
+                meeting,
+                cancelled
+                    ? new ScheduleCommand.CallOffMeeting("No one came.")
+                    : new ScheduleCommand.MoveMeeting(WEEK_AFTER),
+                CommandOptions.now()));
+
+    assertEquals(Optional.of(LocalDate.of(2026, 1, 22)), office.due(reference));
   }
 }

@@ -23,6 +23,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.access.AccessRules;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.summary.CaseSummariser;
+import org.candour.engine.summary.OwedTask;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.Task;
@@ -602,5 +604,25 @@ class CaseTasksTest {
     String task = "Answer the request from Northshire Constabulary for more time";
     assertThat(names("director")).contains(task);
     assertThat(names("manager")).doesNotContain(task);
+  }
+
+  @Test
+  void a_meeting_that_has_no_deadline_is_owed_while_its_papers_wait_for_it_to_be_booked() {
+    String policy =
+        FRAMEWORK
+            + """
+   papers: { duty: Papers sent, who: manager, done by sending papers: consider, rule: NS-G-01 }
+   consider: { decision: Considered, who: panel, after: [papers], rule: NS-G-01, options: { more: More, less: Less }, if they disagree: not set }
+   """
+                .indent(6);
+    c =
+        unseated(policy)
+            .seat("member", "force", "panel", "police")
+            .by("manager")
+            .refers("appraisal", "council", Map.of(), Map.of());
+
+    assertThat(new CaseSummariser(c.caseFile(), c.assessment()).summarise("case").tasks())
+        .extracting(OwedTask::step)
+        .contains("consider");
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.config.paths;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.paths.CaseDriver.choice;
 import static org.candour.config.paths.CaseDriver.day;
 import static org.candour.config.paths.CaseDriver.no;
@@ -8,11 +9,18 @@ import static org.candour.config.paths.CaseDriver.yes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.candour.application.reporting.figures.FullReviews;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.summary.CaseSummariser;
+import org.candour.engine.summary.CaseSummary;
+import org.candour.engine.summary.OwedTask;
+import org.candour.engine.summary.ReviewSummary;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -67,6 +75,58 @@ class DudleyTest {
     assertTrue(unnamed.contains("appointing a candidate"), unnamed);
     path.appointsReviewer();
     assertEquals(State.MET, path.step("reviewer-commissioned").state());
+  }
+
+  @Test
+  void the_national_panels_disagreement_leaves_the_first_decision_and_its_sending_on_time() {
+    sendReport();
+    ReviewSummary before = summary().reviews().get(0);
+
+    path.on("2026-04-07").does(path.answers("national-panel", "does-not-endorse", Map.of()));
+
+    assertEquals(before.limit(), summary().reviews().get(0).limit());
+    assertEquals(before.decision(), summary().reviews().get(0).decision());
+    assertThat(summary().tasks())
+        .filteredOn(task -> List.of("rapid-review", "template-to-panel").contains(task.step()))
+        .extracting(OwedTask::timing)
+        .containsExactly(OwedTask.Timing.of(OwedTask.Kind.CHALLENGE, LocalDate.of(2026, 4, 7)));
+
+    decide("2026-04-14", "cspr");
+
+    ReviewSummary after = summary().reviews().get(0);
+    assertEquals(before.decision(), after.decision());
+    assertThat(after.conduct().orElseThrow().daysOf(ReviewFigures.Concern.LATE))
+        .doesNotContain(LocalDate.of(2026, 3, 21));
+  }
+
+  @Test
+  void a_review_that_the_national_panel_accepts_as_complete_is_concluded() {
+    sendReport();
+    path.on("2026-04-07").does(path.answers("national-panel", "accepts-as-complete", Map.of()));
+
+    assertThat(FullReviews.concluded(summary().reviews().get(0)))
+        .contains(LocalDate.of(2026, 4, 7));
+  }
+
+  @Test
+  void the_chairs_refusal_to_endorse_is_a_challenge() {
+    decide("2026-03-12", "cspr");
+    path.by("partnership-chair")
+        .does(path.answers("independent-chair", "does-not-endorse", Map.of()));
+
+    assertThat(summary().tasks()).anyMatch(task -> task.timing().kind() == OwedTask.Kind.CHALLENGE);
+  }
+
+  private void sendReport() {
+    decide("2026-03-12", "cspr");
+    path.by("social-worker")
+        .attachesReport("template-to-panel")
+        .does(path.done("template-to-panel"))
+        .by("business-manager");
+  }
+
+  private CaseSummary summary() {
+    return new CaseSummariser(path.caseFile(), path.assessment()).summarise("case");
   }
 
   private void decide(String day, String option) {

@@ -13,6 +13,8 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewProgress;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -63,8 +65,23 @@ class StockportTest {
     }
 
     @Test
-    void nothing_has_a_date_until_one_is_set() {
-      assertThat(path.review().due()).isNotEmpty().allMatch(d -> d.dueBefore().isEmpty());
+    void the_panel_has_two_months_even_if_no_meeting_is_booked() {
+      assertThat(FirstLimit.of(path.review()).map(FirstLimit::due))
+          .contains(LocalDate.of(2026, 5, 2));
+    }
+
+    @Test
+    void it_is_named_as_one_from_the_chairs_decision() {
+      Map<String, Value> reasons = Map.of("reasons", text("Invented."));
+      String meeting = path.meeting(PANEL, "panel-decision", "service-director", "unit", "officer");
+      path.does(path.decides(PANEL, meeting, "panel-decision", "scr-consideration", reasons));
+      path.by("service-director")
+          .does(path.decides("service-director-recommendation", "scr-required", reasons));
+      path.by("board-chair").does(path.decides("chair-decision", "scr", reasons));
+
+      assertThat(ReviewProgress.phaseOf(path.review()))
+          .contains("Serious Case Review, commissioning");
+      assertEquals(State.WAITS, path.step("scr-published").state());
     }
 
     @Test

@@ -29,23 +29,30 @@ public record ReferralSummary(
 
   public static List<ReferralSummary> of(ReviewStatus review, CaseView view, String base) {
     return view.referrals().all().stream()
-        .map(referral -> of(referral, Incident.account(view, review, referral), base))
+        .map(referral -> of(referral, review, view, base))
         .toList();
   }
 
   private static ReferralSummary of(
-      CaseReferral referral, Optional<Incident.Account> account, String base) {
+      CaseReferral referral, ReviewStatus review, CaseView view, String base) {
     SentReferral sent = SentReferral.of(referral);
     return new ReferralSummary(
         referral.laterReview().isPresent() ? referral.title() : referral.from(),
         LondonTime.format(referral.received().day()),
-        account
+        Incident.account(view, review, referral)
             .map(given -> shorten(given.text()))
-            .orElseGet(() -> referral.entry().isOutside() ? addedUnderWay(referral.entry()) : ""),
+            .orElseGet(() -> withoutAccount(referral.entry(), view)),
         Stream.of(Meaning.OTHER_AREA, Meaning.PRESENT_SAFETY)
             .flatMap(meaning -> sent.answersMeaning(meaning).stream())
             .toList(),
         base + "/referrals/" + referral.sequence());
+  }
+
+  private static String withoutAccount(KnownEntry referral, CaseView view) {
+    if (referral.isOutside()) {
+      return addedUnderWay(referral);
+    }
+    return view.showsAnswers(referral.sequence()) ? "" : CaseReferral.WITHHELD;
   }
 
   private static String shorten(String text) {

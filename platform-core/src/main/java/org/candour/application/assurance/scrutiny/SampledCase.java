@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
@@ -21,7 +22,9 @@ import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.AuditedDecision;
 
 /**
@@ -119,9 +122,13 @@ record SampledCase(
         : ScrutinyAuditView.CaseState.IN_PROGRESS;
   }
 
-  /** Returns the decision's binding deadlines. */
+  /** Returns the binding deadlines of the decision, and of the rest of the first time limit. */
   List<StepDeadline> deadlines() {
-    return decision.status().due().stream()
+    ReviewStatus review = decision.review();
+    List<Step> measured = FirstLimit.stepsOf(review.type());
+    return Stream.concat(review.retired().stream(), review.steps().stream())
+        .filter(status -> status.step().equals(decision.step()) || measured.contains(status.step()))
+        .flatMap(status -> status.due().stream())
         .filter(due -> !due.target() && due.dueBefore().isPresent())
         .toList();
   }

@@ -160,7 +160,9 @@ final class WorksheetBuilder {
                           new Section.Line(
                               answer.field().label(), answer.field().fullText(answer.value())))
                   .toList(),
-              "No further details."));
+              view.showsAnswers(referral.sequence())
+                  ? "No further details."
+                  : CaseReferral.WITHHELD));
     }
     for (KnownEntry entry : Journal.of(papers).known()) {
       if (entry.isActive() && entry.event() instanceof ProgressEvent.StepDone done) {
@@ -351,8 +353,10 @@ final class WorksheetBuilder {
         .map(
             due ->
                 new Section.Line(
-                    due.late(request.now()).map(late -> "Late by " + late).orElse("On time"),
-                    due.message()))
+                    due.late(request.now())
+                        .map(late -> "Late by " + late)
+                        .orElse(due.met().isPresent() ? "On time" : "Not done"),
+                    due.stepName() + ". " + due.message()))
         .toList();
   }
 }

@@ -35,7 +35,6 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
-import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
@@ -44,6 +43,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.meetings.MeetingReader;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.PersonAccounts;
@@ -89,6 +89,7 @@ public final class PartnershipData {
       ReferenceData data) {
     this.partnershipId = partnership;
     this.tx = tx;
+    this.referenceDataCache = referenceDataCache;
     this.history = data.history();
     this.calendar = withMeetings(data.calendar(), calendarsRead(history.versions().stream()));
     this.appointments = data.appointments();
@@ -101,7 +102,7 @@ public final class PartnershipData {
     this.directory = data.directory();
     this.contacts = data.contacts();
     this.accounts = data.accounts();
-    this.referenceDataCache = referenceDataCache;
+
     this.cases = new CaseLoader(partnershipId, tx, this, referenceDataCache);
     this.versions = version -> referenceDataCache.calendar(data.region(), version);
   }
@@ -160,12 +161,13 @@ public final class PartnershipData {
       return days;
     }
     Map<String, List<LocalDate>> all = new HashMap<>();
-    Map<String, List<Instant>> calendars = tx.meetings().calendar(partnershipId);
-    bodies.forEach(
-        body ->
-            all.put(
-                body,
-                calendars.getOrDefault(body, List.of()).stream().map(LondonTime::dayOf).toList()));
+    for (String body : bodies) {
+      StoredJournal journal =
+          referenceDataCache
+              .sharedJournals()
+              .load(partnershipId, JournalSubject.ofBody(body), Ids.ofBody(body), tx.journals());
+      all.put(body, MeetingReader.deadlineDays(journal.entries()));
+    }
     return days.meeting(all);
   }
 

@@ -2,7 +2,6 @@ package org.candour.application.common.store;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -23,9 +22,6 @@ public interface MeetingRepository {
 
   /** Returns the meetings that start at or after an instant and are not cancelled. */
   List<MeetingRow> upcoming(PartnershipId partnership, Instant from);
-
-  /** Returns the past and future meeting times of each body, without cancelled meetings. */
-  Map<String, List<Instant>> calendar(PartnershipId partnership);
 
   /** Records an invitation to an agenda item. Idempotent. */
   void invite(PartnershipId partnership, String body, String meeting, String item, PersonId person);

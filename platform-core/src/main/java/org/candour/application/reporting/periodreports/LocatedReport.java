@@ -105,7 +105,10 @@ record LocatedReport(
    */
   boolean isWhole() {
     return matter
-        .map(found -> request.reads(found.row().id(), found.status().matter().review()))
+        .map(
+            found ->
+                request.reads(found.row().id(), found.status().matter().review())
+                    || commentsAsChair(found))
         .orElseGet(
             () ->
                 request.caller().canSeeAccessLog()
@@ -114,6 +117,13 @@ record LocatedReport(
                                 type.referral().by().stream(),
                                 type.steps().stream().map(Step::owner))
                             .filter(owner -> !(owner instanceof Owner.ByAgency))));
+  }
+
+  /** An independent chair who is asked for a section gives a view of the rest. */
+  private boolean commentsAsChair(Matter found) {
+    return request.authority().isIndependentChair(request.person())
+        && request.hasAccess(found.row().id())
+        && template.sections().stream().anyMatch(section -> isAuthor(section.id()));
   }
 
   /** Returns the sections that the caller may see. */

@@ -1,0 +1,91 @@
+package org.candour.engine.assessment;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Keeps an outside body's disagreement from changing the past. Work that was done counts as it did,
+ * and doing it again is not bound by the deadlines that it had.
+ *
+ * @param before the review just before the decision was sent back, with later corrections
+ * @param sequence the entry that sent it back
+ */
+public record OutsideSendBack(ReviewStatus before, long sequence) {
+
+  /** Returns the latest entry in which an outside body sent a decision back. */
+  public static Optional<KnownEntry> latest(ReviewType type, ReviewJournalIndex review) {
+    return type.steps().stream()
+        .filter(step -> step instanceof Step.Endorsement && step.owner() instanceof Owner.Outside)
+        .flatMap(
+            step ->
+                review.of(step.id()).stream()
+                    .filter(
+                        entry ->
+                            ReviewJournalIndex.outcomeOf(entry.event())
+                                .flatMap(((Step.Endorsement) step)::outcome)
+                                .filter(
+                                    outcome ->
+                                        outcome.effect() == EndorsementOutcome.Effect.RETURNS)
+                                .isPresent()))
+        .max(Comparator.comparing(KnownEntry::sequence));
+  }
+
+  /** Returns the day since which an outside body has waited for a decision to be made again. */
+  public static Optional<LocalDate> awaiting(ReviewStatus review, String decision) {
+    return review.steps().stream()
+        .filter(
+            status ->
+                status.state() == StepStatus.State.RETURNED
+                    && status.step() instanceof Step.Endorsement endorsement
+                    && endorsement.of().equals(decision)
+                    && endorsement.owner() instanceof Owner.Outside)
+        .flatMap(status -> status.met().stream())
+        .map(EventTime::day)
+        .findFirst();
+  }
+
+  public List<StepStatus> apply(List<StepStatus> steps) {
+    return steps.stream()
+        .map(
+            step ->
+                undone(step).isEmpty()
+                    ? step
+                    : step.withDeadlines(
+                        step.due().stream()
+                            .filter(
+                                due ->
+                                    due.calculation().isEmpty() || due.anchorSequence() >= sequence)
+                            .toList()))
+        .toList();
+  }
+
+  public FormerVersion former(List<StepStatus> steps) {
+    return new FormerVersion(
+        before,
+        Stream.concat(
+                before.retired().stream(), steps.stream().flatMap(step -> undone(step).stream()))
+            .toList());
+  }
+
+  /** Returns the step as it was completed, if it has had to be taken again. */
+  private Optional<StepStatus> undone(StepStatus step) {
+    return before
+        .step(step.step().id())
+        .filter(
+            was ->
+                was.state() == StepStatus.State.MET
+                    && !(was.step().owner() instanceof Owner.ByAgency))
+        .filter(was -> step.earlier().size() <= was.earlier().size())
+        .filter(
+            was -> step.state() != StepStatus.State.MET || !step.sequence().equals(was.sequence()));
+  }
+}
