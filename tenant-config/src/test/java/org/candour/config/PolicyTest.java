@@ -43,8 +43,9 @@ class PolicyTest {
     private final Framework framework = bundled("stockport");
 
     @Test
-    void sets_no_number_of_days_for_any_step() {
+    void sets_no_number_of_days_apart_from_its_panels_cycle() {
       assertThat(limits(framework))
+          .filteredOn(l -> !l.rule().id().value().equals("ST-D-01"))
           .isNotEmpty()
           .allMatch(
               l ->
