@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A review as it stood when it moved to another version of the policy.
+ * A review as it stood when it moved to another version of the policy, or an outside body sent its
+ * decision back.
  *
  * @param retired the steps that were then completed or late, and that no longer count as such
  */
