@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.api.common.json.ApiVersionFallbacks;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemType;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,20 @@ class OpenApiTest {
   @Test
   void has_every_operation_of_the_resources_and_no_other() {
     assertEquals(ofResources(), ofDocument());
+  }
+
+  /** The server would write any other record itself, with codes that the schemas do not allow. */
+  @Test
+  void every_returned_record_goes_through_our_writer() {
+    assertEquals(
+        List.of(),
+        new ApiApplication()
+            .getClasses().stream()
+                .flatMap(type -> Arrays.stream(type.getMethods()))
+                .filter(method -> verb(method).findAny().isPresent())
+                .map(Method::getReturnType)
+                .filter(type -> type.isRecord() && !JsonResponse.class.isAssignableFrom(type))
+                .toList());
   }
 
   @Test

@@ -5,6 +5,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.reviews.publication.PublicationService;
 import org.candour.application.reviews.publication.ReleaseSearch;
 
@@ -14,7 +15,7 @@ public class MeetingSearchResource extends AbstractResource {
   @Inject PublicationService publications;
 
   /** What was found in the page's text and in each paper. */
-  public record MeetingSearchResponse(List<ReleaseSearch.Part> search) {}
+  public record MeetingSearchResponse(List<ReleaseSearch.Part> search) implements JsonResponse {}
 
   @GET
   public MeetingSearchResponse get() {
