@@ -26,6 +26,7 @@ import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.VisitRepository;
 import org.candour.application.common.store.admin.RestoreRepository;
 import org.candour.application.common.store.admin.SandboxRepository;
+import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.webhooks.WebhookRepository;
 import org.candour.application.people.auth.SessionRepository;
 import org.candour.application.people.auth.SessionRow;
@@ -122,6 +123,10 @@ class GrantsTest {
       db.run(tx -> tx.parties().replace(db.here(), id, projection));
     }
     Map<String, List<Object>> questions = TenancyTest.fill(db);
+    // as an earlier release leaves it
+    db.updateAsOwner(
+        "update past_review set counted_until = null where partnership = ?", db.here());
+    db.repository(HistoryRepository.class).markPeriods(db.here());
     // A merge sends an update only if the row has changed.
     db.run(
         tx -> {

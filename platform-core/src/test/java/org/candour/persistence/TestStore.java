@@ -270,7 +270,7 @@ public record TestStore(
     return withSql(sql -> sql.update(statement, values));
   }
 
-  private void updateAsOwner(String statement, Object... values) {
+  void updateAsOwner(String statement, Object... values) {
     try (Connection owner = server.asOwner()) {
       new Sql(owner).update(statement, values);
     } catch (SQLException e) {
