@@ -38,6 +38,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.challenges.Challenge;
 import org.candour.engine.challenges.VisibleChallenge;
@@ -48,6 +49,7 @@ import org.candour.web.cases.overview.CaseOverviewBuilder;
 import org.candour.web.cases.overview.CasePage;
 import org.candour.web.cases.overview.MatterPage;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
+import org.candour.web.common.challenges.ChallengeCard;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -140,13 +142,20 @@ class ChallengeTest {
             .orElseThrow()
             .target();
     done(
-        execute(
-            SCRUTINEER,
-            new DecisionCommand.Endorse(
-                REVIEW,
-                "scrutineer",
-                "challenges",
-                Map.of("challenge", new Value.Text("Why no review?")))));
+        casework
+            .cases()
+            .execute(
+                UNIT,
+                reference,
+                new DecisionCommand.Endorse(
+                    REVIEW,
+                    "scrutineer",
+                    "challenges",
+                    Map.of("challenge", new Value.Text("Why no review?"))),
+                NOW.reportedAt(new AtInstant(view(UNIT).assessment().about()))));
+
+    assertThat(new ChallengeCard(open().get(0), false, view(UNIT).names()).from())
+        .startsWith("the scrutineer, recorded by Grace Adeyemi");
 
     assertThat(open()).extracting(Challenge::text).containsExactly("Why no review?");
     assertThat(view(UNIT).assessment().review(REVIEW).orElseThrow().type().steps())

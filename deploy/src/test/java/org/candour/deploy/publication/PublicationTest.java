@@ -14,9 +14,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicationCommand;
@@ -33,6 +36,7 @@ import org.candour.application.reviews.reports.ReportTask;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.document.read.inspect.TextLocation;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.tenancy.PersonId;
@@ -139,6 +143,80 @@ class PublicationTest {
                 Optional.of("She has asked us not to contact her."),
                 Optional.empty(),
                 Optional.empty())));
+  }
+
+  @Test
+  void publishing_during_a_delay_takes_a_reason_even_on_behalf_of_another() {
+    LocalDate since = LocalDate.of(2026, 6, 1);
+    review.confirmed("Child A", review.signedOff("Child A", "whole"));
+    done(
+        review.record(
+            "mo",
+            new DelayCommand.StartDelay(
+                REVIEW, DelayKind.CRIMINAL_PROCEEDINGS, since, since.plusMonths(3), "A trial."),
+            CommandOptions.now()));
+    review.waitDays(7);
+    done(review.publicPage.turn(review.user("mo"), true));
+    var publish =
+        new PublicationCommand.PublishRelease(REVIEW, STEP, review.draft(), true, "", Map.of());
+    Function<Optional<String>, CommandOptions> reported =
+        reason ->
+            new CommandOptions(
+                EntryBasis.REPORT,
+                Optional.of(new OnDate(since.plusDays(7))),
+                reason,
+                Optional.empty(),
+                Optional.empty());
+
+    assertThat(missing()).containsExactly("End the delay");
+    assertThat(refusal(review.publish(true, ""))).contains("criminal proceedings");
+    assertThat(
+            refusal(
+                review.publications.execute(
+                    review.user("mo"),
+                    review.reference,
+                    publish,
+                    reported.apply(Optional.empty()))))
+        .contains("criminal proceedings");
+    done(
+        review.publications.execute(
+            review.user("mo"),
+            review.reference,
+            publish,
+            reported.apply(Optional.of("The police agree."))));
+    assertThat(
+            review
+                .casework
+                .cases()
+                .view(review.user("mo"), review.reference)
+                .orElseThrow()
+                .history()
+                .toString())
+        .contains("The police agree.");
+    assertThat(review.release().status().live()).isPresent();
+  }
+
+  @Test
+  void a_living_adult_is_not_overlooked_when_their_review_is_published() {
+    review.confirmed("Adult A", review.signedOff("Adult A", "whole"));
+    done(
+        review.record(
+            "mo",
+            new ReviewCommand.RecordFacts(
+                Map.of("born", new Value.Moment(new OnDate(LocalDate.of(1950, 1, 9))))),
+            CommandOptions.now()));
+    review.waitDays(7);
+
+    assertThat(missing()).containsExactly("Contact the subject, or say why you will not");
+    assertThat(refusal(review.publish(false, "https://www.example.org/a")))
+        .contains("living subject");
+    done(
+        review.record(
+            "mo",
+            new ContactCommand.RecordContact(
+                REVIEW, "family-shown", "subject", "done", Optional.empty()),
+            CommandOptions.now()));
+    done(review.publish(false, "https://www.example.org/a"));
   }
 
   private List<String> missing() {

@@ -7,7 +7,9 @@ import java.util.stream.Collectors;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
+import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PersonId;
 
 /** Writes and signs off the report that a review sends to an outside body. */
@@ -15,6 +17,12 @@ record ReportWork(Visit visit) {
 
   String prepare() {
     ReportView report = view();
+    Optional<ReportSending> sending = ReportSending.of(report);
+    if (sending.isPresent()) {
+      visit.execute(
+          EntryBasis.REPORT, sending.get().command(visit.answers(sending.get().questions(), "")));
+      return "sent";
+    }
     if (report.canCheck()) {
       report = report.checkOfAllText().map(this::execute).orElse(report);
     }

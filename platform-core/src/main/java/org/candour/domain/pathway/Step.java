@@ -36,6 +36,14 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     return labels().done().orElse(name());
   }
 
+  /** Whether it needs only answers and a date: no outcome, agency or document. */
+  default boolean needsOnlyAnswers() {
+    return this instanceof Obligation duty
+        && duty.answers().isEmpty()
+        && !(owner() instanceof Owner.ByAgency)
+        && questions().stream().noneMatch(PathwayQuestion::isDocument);
+  }
+
   /** Returns the governing rule. */
   Rule rule();
 

@@ -10,10 +10,12 @@ import java.util.stream.Stream;
 import org.candour.domain.body.Register;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.Option;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.contacts.StepContacts;
 import org.candour.engine.validation.KnownEntry;
 
 /** Derives the status of one review's duties, whether done once or by each asked agency. */
@@ -29,7 +31,15 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
         .map(
             done -> {
               Optional<String> answer = ((StepDone) done.event()).answer();
-              return StepStatus.met(step, done, answer.orElse("done"), label(step, answer));
+              boolean closed =
+                  answer.isEmpty()
+                      && step.items().people().isPresent()
+                      && done.entry().verdict().has(EntryFlag.Kind.OVERRIDDEN);
+              return StepStatus.met(
+                  step,
+                  done,
+                  answer.orElse("done"),
+                  closed ? StepContacts.CLOSED : label(step, answer));
             })
         .or(() -> byReferral(step))
         .or(() -> byBooking(step));

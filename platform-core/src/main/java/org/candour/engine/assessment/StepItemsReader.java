@@ -117,7 +117,7 @@ final class StepItemsReader {
       return guarded.get();
     }
     return recorded
-        .or(() -> progress.lastContact().map(last -> met(step, last)))
+        .or(() -> progress.lastContact().map(last -> met(step, last, progress.label())))
         .orElseGet(
             () ->
                 progress.people().isEmpty()
@@ -224,11 +224,15 @@ final class StepItemsReader {
   }
 
   private static StepStatus met(Step step, KnownEntry by) {
+    return met(step, by, "Done");
+  }
+
+  private static StepStatus met(Step step, KnownEntry by, String label) {
     String outcome =
         step instanceof Step.Obligation duty && !duty.answers().isEmpty()
             ? duty.answers().get(0).id()
             : "done";
-    return StepStatus.met(step, by, outcome, "Done");
+    return StepStatus.met(step, by, outcome, label);
   }
 
   private static StepStatus notAsked(Step step) {

@@ -16,6 +16,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.contacts.StepContacts;
 import org.candour.engine.validation.KnownEntry;
 
 /** The status of one step. */
@@ -186,6 +187,12 @@ public record StepStatus(
 
   public Optional<String> outcomeLabel() {
     return result.outcomeLabel();
+  }
+
+  /** Whether a step for each person is finished without having taken place with them all. */
+  public boolean fellShort() {
+    return step.items().people().isPresent()
+        && outcomeLabel().filter(StepContacts.SHORTFALLS::contains).isPresent();
   }
 
   public Optional<Long> sequence() {

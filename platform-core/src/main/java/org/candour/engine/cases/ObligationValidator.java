@@ -25,6 +25,7 @@ import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReturnContent;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates recording a duty as done. Lateness is flagged, never refused. */
@@ -53,7 +54,7 @@ final class ObligationValidator {
     if (owedByCase.isPresent()) {
       new StepTimingValidator(context.framework(), owedByCase.get(), result)
           .checkCompleted(context.happened());
-    } else if (!step.signsOffDocument() || !context.needsReconsidering(status)) {
+    } else if (!canRepeat(stepDone, status, context)) {
       requireNotYetRecorded(stepDone, status, caseFile, result);
     }
     context.checkTiming(isPerAgency(step) ? status.owedBy(stepDone.agency()) : status, result);
@@ -202,6 +203,15 @@ final class ObligationValidator {
           Reason.integrity("step", "“" + status.step().name() + "” has already been recorded.")
               .withRemedy("If the record is wrong, correct that entry."));
     }
+  }
+
+  private static boolean canRepeat(StepDone stepDone, StepStatus status, CaseContext context) {
+    return (status.step().signsOffDocument() && context.needsReconsidering(status))
+        || context
+            .assessment()
+            .review(stepDone.review())
+            .filter(review -> SendingRule.isOwedAgain(review, status, context.caseFile().journal()))
+            .isPresent();
   }
 
   private static boolean isImplied(StepDone stepDone, StepStatus status, CaseFile caseFile) {

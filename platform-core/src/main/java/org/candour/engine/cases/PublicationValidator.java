@@ -33,6 +33,7 @@ import org.candour.engine.publication.ReleasableFiles;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates preparing, confirming, publishing and withdrawing a release. */
@@ -257,6 +258,23 @@ record PublicationValidator(
     }
     if (target.status().editions().isEmpty() && !context.reported()) {
       requireFamilyPrepared(target);
+    }
+    new PublicationChecklist(target.review(), target.step(), context.happened().day())
+        .holds(caseFile, context.assessment().facts())
+        .forEach(hold -> validateHold(hold, event));
+  }
+
+  /** The public page changes now, so calling that a past event does not excuse it. */
+  private void validateHold(
+      PublicationChecklist.Item hold, PublicationEvent.ReleasePublished event) {
+    boolean binds =
+        context.proposal().strictness().includes(Strictness.FULL)
+            && (event.hosted() || !context.reported());
+    if (binds && context.proposal().why().orElse("").isBlank()) {
+      result.addViolation(
+          Reason.input("why", hold.detail()).withRule(hold.rule()).withRemedy(hold.name() + "."));
+    } else {
+      result.note(Optional.empty(), hold.detail());
     }
   }
 

@@ -2,10 +2,12 @@ package org.candour.engine.contacts;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.JournalEvent;
 
 /** The questions about contact with families and practitioners, the same in every framework. */
 public final class ContactFields {
@@ -26,6 +28,8 @@ public final class ContactFields {
 
   /** The outcome of a contact that took place. */
   public static final String DONE = "done";
+
+  public static final String NOT_REACHED = "not-reached";
 
   /** The outcome that needs a reason. */
   public static final String NOT_ATTEMPTED = "not-attempted";
@@ -85,7 +89,7 @@ public final class ContactFields {
           List.of(
               new Option(DONE, "Done"),
               new Option("declined", "Declined"),
-              new Option("not-reached", "Could not be reached"),
+              new Option(NOT_REACHED, "Could not be reached"),
               new Option(NOT_ATTEMPTED, "Decided not to")),
           true);
 
@@ -93,6 +97,14 @@ public final class ContactFields {
   public static final Field PROMISE_FIELD = narrative(PROMISE, "What was promised", "");
 
   private ContactFields() {}
+
+  /** Returns the id of a contact's outcome; empty for a note, or if it has been erased. */
+  public static String outcomeOf(JournalEvent event) {
+    return event.answers().getOrDefault(OUTCOME, new Value.NotKnown()).open()
+            instanceof Value.Choice choice
+        ? choice.displayText()
+        : "";
+  }
 
   /** Returns the questions that an event can answer. */
   public static List<Field> of(ContactEvent event) {

@@ -1,6 +1,7 @@
 package org.candour.engine.contacts;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,6 +35,9 @@ import org.candour.engine.validation.KnownEntry;
 public record Contacts(List<Contact> people, List<Promise> promises) {
   /** The most practitioners in one case. */
   public static final int MAX_PRACTITIONERS = 100;
+
+  public static final String ADULT_OVERLOOKED =
+      "Nothing is recorded about contact with a living subject of the review.";
 
   private static final String PRACTITIONER = "practitioner-";
 
@@ -152,6 +156,14 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
                     sequence,
                     member.doNotContact(),
                     details));
+  }
+
+  /** Whether a named, living subject who may be an adult is neither included nor left out. */
+  public boolean overlooksAdult(Family family, LocalDate today) {
+    return withSubject(family).people().stream()
+        .filter(person -> !person.isIncluded())
+        .flatMap(person -> family.member(person.id()).stream())
+        .anyMatch(subject -> subject.name().isPresent() && !subject.isChildOn(today).orElse(false));
   }
 
   /** Returns who leads contact with the family. */

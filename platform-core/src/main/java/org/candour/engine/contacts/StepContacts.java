@@ -3,6 +3,7 @@ package org.candour.engine.contacts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.engine.validation.KnownEntry;
@@ -13,6 +14,31 @@ import org.candour.engine.validation.KnownEntry;
  * @param entries the step's entries that still count, in order
  */
 public record StepContacts(List<Contact> people, List<KnownEntry> entries) {
+
+  private static final String WITH_NOBODY = "Did not take place";
+  private static final String WITH_SOME = "Did not take place with everyone";
+  public static final String CLOSED = "Closed with a reason";
+
+  /** The labels of a step that is finished, but is not known to have taken place with everyone. */
+  public static final Set<String> SHORTFALLS = Set.of(WITH_NOBODY, WITH_SOME, CLOSED);
+
+  /**
+   * Says how far the step took place. Every reader sees this, so it does not say with whom or why.
+   */
+  public String label() {
+    List<String> outcomes =
+        people.stream()
+            .flatMap(person -> latest(person.id()).stream())
+            .map(known -> ContactFields.outcomeOf(known.event()))
+            .toList();
+    if (outcomes.contains("")) {
+      return "Recorded";
+    }
+    if (!outcomes.contains(ContactFields.DONE)) {
+      return WITH_NOBODY;
+    }
+    return outcomes.stream().allMatch(ContactFields.DONE::equals) ? "Done" : WITH_SOME;
+  }
 
   /** Returns the latest record of the step for a person. */
   public Optional<KnownEntry> latest(String member) {

@@ -207,20 +207,24 @@ public final class Gaps {
                         == 0);
   }
 
-  /** Whether a step was recorded without the report that it sends, and none has been supplied. */
+  /**
+   * Whether a step was recorded without the report that it sends, and none has been supplied. A
+   * later sign-off is enough only if the step has an outcome or document, so cannot be repeated.
+   */
   public static boolean lacksReport(ReviewStatus review, StepStatus step, Journal journal) {
     Optional<KnownEntry> sent =
         step.sequence().flatMap(journal::find).filter(entry -> hasFlag(entry, WITHOUT_REPORT));
     return sent.isPresent()
         && !step.doneOutside()
         && !ReviewDocuments.of(review, journal).hasOutsideReport()
-        && journal
-            .active()
-            .filter(later -> later.sequence() > sent.get().sequence())
-            .noneMatch(
-                later ->
-                    later.event() instanceof ReportEvent.ReportSignedOff signed
-                        && signed.review().equals(review.review()));
+        && (step.step().needsOnlyAnswers()
+            || journal
+                .active()
+                .filter(later -> later.sequence() > sent.get().sequence())
+                .noneMatch(
+                    later ->
+                        later.event() instanceof ReportEvent.ReportSignedOff signed
+                            && signed.review().equals(review.review())));
   }
 
   private static boolean hasFlag(KnownEntry known, String description) {

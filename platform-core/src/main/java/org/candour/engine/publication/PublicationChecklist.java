@@ -1,22 +1,29 @@
 package org.candour.engine.publication;
 
+import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepLabels;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.family.Family;
 
 /** Lists what the policy requires before a step publishes. */
 public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDate today) {
@@ -33,17 +40,46 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
   /**
    * One requirement.
    *
-   * @param step the step that meets it; empty for a document or a waiting period
+   * @param step the step that meets it; empty for a document, a hold or a waiting period
    */
   public record Item(String name, State state, String detail, Optional<String> step, Rule rule) {}
 
-  public List<Item> items(ReleasableFiles files, Optional<String> answer) {
+  public List<Item> items(
+      CaseFile caseFile, Facts facts, ReleasableFiles files, Optional<String> answer) {
     return Stream.of(
+            holds(caseFile, facts).stream(),
             files.required(answer).stream().map(document -> document(document, files)),
             review.stepsAsDrawn().stream().filter(this::isListed).map(this::item),
             step.due().stream().flatMap(this::waitingPeriods))
         .flatMap(items -> items)
         .toList();
+  }
+
+  /** Returns what stops a release to the public, unless a reason is given. */
+  public List<Item> holds(CaseFile caseFile, Facts facts) {
+    if (PublicationRules.of(step.step()).filter(PublicationRules::toEveryAgency).isPresent()) {
+      return List.of();
+    }
+    List<Item> holds = new ArrayList<>();
+    review.delay().ifPresent(delay -> holds.add(hold("End the delay", delay.periodText() + ".")));
+    Family family =
+        Family.of(caseFile.journal(), Instant.MAX)
+            .withFacts(facts, caseFile.frameworkOf(review).orElseThrow());
+    if (!step.isDone()
+        && review.steps().stream().anyMatch(this::isAboutTheFinishedReport)
+        && caseFile.contacts().overlooksAdult(family, today)) {
+      holds.add(hold("Contact the subject, or say why you will not", Contacts.ADULT_OVERLOOKED));
+    }
+    return holds;
+  }
+
+  private Item hold(String name, String detail) {
+    return new Item(
+        name,
+        State.MISSING,
+        detail,
+        Optional.empty(),
+        step.step().rule().at(Enforcement.REFUSE_UNLESS_REASON));
   }
 
   private Item document(ReviewDocument document, ReleasableFiles files) {
@@ -107,7 +143,8 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
     Optional<String> date = other.knownDate().map(when -> LondonTime.format(when.day()));
     String detail =
         Stream.concat(outcome.stream(), date.stream()).collect(Collectors.joining(", "));
-    return new Item(listed.doneName(), State.DONE, detail, id, listed.rule());
+    String name = other.fellShort() ? listed.taskName() : listed.doneName();
+    return new Item(name, State.DONE, detail, id, listed.rule());
   }
 
   private Stream<Item> waitingPeriods(StepDeadline due) {

@@ -17,6 +17,7 @@ import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.validation.Journal;
 
@@ -145,5 +146,11 @@ public final class SendingRule {
     return template.sentAt().stream()
         .flatMap(id -> review.step(id).stream())
         .anyMatch(StepStatus::doneOutside);
+  }
+
+  /** Whether a step was recorded without its report, which is now signed off and has yet to go. */
+  public static boolean isOwedAgain(
+      ReviewStatus review, StepStatus step, List<JournalEntry> journal) {
+    return Gaps.lacksReport(review, step, Journal.of(journal)) && isSignedOff(review, journal);
   }
 }

@@ -78,7 +78,7 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
                     SendingRule.dueDate(review, template).map(Task.Due::endOf)));
   }
 
-  /** Recording a report as sent does not end the task of preparing it. */
+  /** Recording a report as sent does not end the task of preparing and sending it. */
   private Optional<Task> missingReport(ReviewStatus review) {
     List<StepStatus> sending =
         review.type().report().stream()
@@ -101,7 +101,9 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
                     .task(
                         Task.Kind.PREPARE_REPORT,
                         TaskOwner.BUSINESS_UNIT,
-                        "Prepare or attach the "
+                        (SendingRule.isSignedOff(review, caseFile.journal())
+                                ? "Send the signed "
+                                : "Prepare or attach the ")
                             + review.type().report().orElseThrow().nameInSentence()));
   }
 

@@ -78,6 +78,19 @@ class FamilyContactTest {
   }
 
   @Test
+  void a_step_is_called_done_only_if_it_took_place_with_everyone() {
+    c.does(
+        shown(1, "not-attempted", "A suspect."),
+        shown(2, "declined", ""),
+        shown(3, "not-reached", ""));
+    assertThat(c.step("shown").outcomeLabel()).contains("Did not take place");
+    c.does(shown(3, "done", ""));
+    assertThat(c.step("shown").outcomeLabel()).contains("Did not take place with everyone");
+    c.does(shown(1, "done", ""), shown(2, "done", ""));
+    assertThat(c.step("shown").outcomeLabel()).contains("Done");
+  }
+
+  @Test
   void refuses_bad_contacts() {
     assertThat(c.refused(shown(1, "not-attempted", " "))).contains("Enter the reason");
     assertThat(c.refused(shown(1, "maybe", ""))).contains("must be one of");
@@ -110,6 +123,7 @@ class FamilyContactTest {
     assertThat(c.refused(c.done("shown"))).contains("not been recorded for every family member");
     assertThat(c.refused(c.done("heard"))).contains("No practitioner has been listed");
     c.because("None is still employed.").does(c.done("heard"));
+    assertThat(c.step("heard").outcomeLabel()).contains("Closed with a reason");
 
     assertThat(ListsCase.fromOlderClient(c, "manager", c.done("shown")))
         .containsExactly(EntryFlag.Kind.GAP);

@@ -155,7 +155,8 @@ public record ReviewPanel(
         .map(
             s ->
                 new Finished(
-                    s.step().doneName() + SubjectView.about(s, view).map(". "::concat).orElse(""),
+                    (s.fellShort() ? s.step().taskName() : s.step().doneName())
+                        + SubjectView.about(s, view).map(". "::concat).orElse(""),
                     s.outcomeLabel().filter(label -> !label.equals("Done")).orElse(""),
                     s.history()
                         .silence()

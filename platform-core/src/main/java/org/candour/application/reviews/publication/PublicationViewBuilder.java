@@ -128,7 +128,11 @@ final class PublicationViewBuilder {
                                             BulletinContent.of(
                                                 request, opened.row().id(), journal, bulletin)))),
         new PublicationChecklist(review, step, authority.day())
-            .items(releasable, status.draft().flatMap(draft -> draft.event().answer())),
+            .items(
+                opened.caseFile(),
+                opened.assessment().facts(),
+                releasable,
+                status.draft().flatMap(draft -> draft.event().answer())),
         offered,
         draftFiles,
         status.draft().map(draft -> problems(draft, releasable, draftFiles)).orElse(List.of()),

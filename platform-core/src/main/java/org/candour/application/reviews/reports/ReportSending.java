@@ -12,13 +12,13 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.reports.SendingRule;
 
 /**
  * The step that records sending a signed report. The report answers the questions that its sections
@@ -31,17 +31,13 @@ public record ReportSending(ReportView report, Step step) {
     return report.template().sentAt().stream()
         .filter(id -> report.isReadyToSend() && report.canRecordSending(id))
         .flatMap(id -> report.review().step(id).stream())
-        .filter(status -> status.state() == StepStatus.State.OPEN)
+        .filter(
+            status ->
+                status.state() == StepStatus.State.OPEN
+                    || SendingRule.isOwedAgain(
+                        report.review(), status, report.caseView().history()))
         .findFirst()
         .map(status -> new ReportSending(report, status.step()));
-  }
-
-  /** Whether a step needs only answers and a date: no outcome, agency or document. */
-  public static boolean needsOnlyAnswers(Step step) {
-    return step instanceof Step.Obligation duty
-        && duty.answers().isEmpty()
-        && !(step.owner() instanceof Owner.ByAgency)
-        && step.questions().stream().noneMatch(PathwayQuestion::isDocument);
   }
 
   /** Returns the questions that the user has to answer. */
@@ -83,6 +79,7 @@ public record ReportSending(ReportView report, Step step) {
     return view.assessment()
         .step(report.review().review(), step.id())
         .filter(StepStatus::isDone)
+        .filter(status -> !SendingRule.isOwedAgain(report.review(), status, view.history()))
         .isPresent();
   }
 

@@ -95,7 +95,7 @@ class SendingRuleTest {
   }
 
   @Test
-  void by_a_released_client_leaves_a_gap_until_the_report_is_signed_off(TestStore db) {
+  void before_its_sign_off_leaves_a_gap_and_a_task_until_the_signed_report_is_sent(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     done(send(at, NOW.with(Strictness.STRICT)));
 
@@ -103,6 +103,13 @@ class SendingRuleTest {
 
     at.signOff();
 
+    assertThat(at.gaps()).containsExactly(Gaps.WITHOUT_REPORT);
+    assertThat(tasks(at)).containsExactly(Task.Kind.PREPARE_REPORT);
+    assertThat(ReportSending.of(at.view("manager"))).isPresent();
+
+    done(send(at, NOW));
+
+    assertThat(send(at, NOW)).asString().contains("already been recorded");
     assertThat(at.gaps()).isEmpty();
     assertThat(tasks(at)).isEmpty();
   }

@@ -7,6 +7,7 @@ import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.reviews.contacts.ContactLine;
 
@@ -47,12 +48,20 @@ public record FamilyContactCard(List<Relative> relatives, int more) {
   }
 
   private static String progress(ContactsView view, Contact person) {
-    return view.log(person).stream()
-        .findFirst()
-        .map(last -> "Last contact " + CaseDates.brief(last.happened().day(), view.today()))
-        .orElse(
-            person.isLeftOut()
-                ? "Left out, with a reason"
-                : "Not contacted" + (person.doNotContact() ? "" : " yet"));
+    List<KnownEntry> log = view.log(person);
+    boolean tried = false;
+    for (KnownEntry known : log) {
+      String outcome = ContactFields.outcomeOf(known.event());
+      if (outcome.equals(ContactFields.NOT_REACHED)) {
+        tried = true;
+      } else if (!outcome.equals(ContactFields.NOT_ATTEMPTED)) {
+        return "Last contact " + CaseDates.brief(known.happened().day(), view.today());
+      }
+    }
+    if (person.isLeftOut()) {
+      return "Left out, with a reason";
+    }
+    String yet = person.doNotContact() || !log.isEmpty() ? "" : " yet";
+    return tried ? "Could not be reached" : "Not contacted" + yet;
   }
 }

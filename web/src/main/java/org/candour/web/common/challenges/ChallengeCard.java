@@ -2,6 +2,7 @@ package org.candour.web.common.challenges;
 
 import java.util.Map;
 import org.candour.domain.body.Actor;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.challenges.Challenge;
@@ -17,7 +18,9 @@ public record ChallengeCard(Challenge challenge, boolean canAnswer, Map<String, 
   }
 
   public String from() {
-    return describe(challenge.author());
+    boolean reported =
+        !challenge.isNote() && challenge.entry().entry().metadata().basis() == EntryBasis.REPORT;
+    return (reported ? "the scrutineer, recorded by " : "") + describe(challenge.author());
   }
 
   public String raisedOn() {

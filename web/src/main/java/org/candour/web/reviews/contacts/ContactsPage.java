@@ -12,6 +12,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.Promise;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.participants.AssignedTask;
@@ -89,10 +90,12 @@ public record ContactsPage(
     long people =
         view.contacts().people().stream().filter(person -> !view.owedTo(person).isEmpty()).count();
     long promises = view.contacts().promises().stream().filter(Promise::isOpen).count();
+    String none =
+        view.contacts().overlooksAdult(view.caseView().family(), view.today())
+            ? Contacts.ADULT_OVERLOOKED
+            : "No contact is owed now.";
     String owed =
-        people == 0
-            ? "No contact is owed now."
-            : "Contact is owed to " + Plural.count(people, "person.", "people.");
+        people == 0 ? none : "Contact is owed to " + Plural.count(people, "person.", "people.");
     return promises == 0
         ? owed
         : owed + " " + Plural.count(promises, "promise is", "promises are") + " open.";
@@ -122,6 +125,13 @@ public record ContactsPage(
 
   private static StepLine line(ContactsView view, ContactsView.StepProgress step) {
     String name = stepName(view, step);
+    if (step.status().fellShort()) {
+      return new StepLine(
+          name,
+          step.status().outcomeLabel().orElseThrow() + ".",
+          new Badge(Badge.Look.REST, "Closed"),
+          "");
+    }
     if (!step.isOpen()) {
       return new StepLine(name, "", new Badge(Badge.Look.DONE, "Completed"), "");
     }

@@ -113,7 +113,7 @@ public record ReleasePanel(
         progress(caseView, release),
         release.isRuledOut() && status.editions().isEmpty() ? ruledOut(release) : List.of(),
         unpublished && release.step().state() != StepStatus.State.MET
-            ? release.checklist().stream().map(item -> line(caseView, item)).toList()
+            ? release.checklist().stream().map(item -> line(caseView, release, item)).toList()
             : List.of(),
         draft(view, release),
         release.canManage() ? CorrectionGuide.of(caseView, release) : List.of(),
@@ -280,11 +280,15 @@ public record ReleasePanel(
     return ReasonView.of(Reason.of(step.step().rule(), step.step().name() + outcome + "."));
   }
 
-  private static ChecklistLine line(CaseView view, PublicationChecklist.Item item) {
+  private static ChecklistLine line(
+      CaseView view, ReleaseView release, PublicationChecklist.Item item) {
     boolean done = item.state() == PublicationChecklist.State.DONE;
     Tag tag =
         switch (item.state()) {
-          case DONE -> new Tag("Completed", "green");
+          case DONE ->
+              item.step().flatMap(release.review()::step).filter(StepStatus::fellShort).isPresent()
+                  ? new Tag("Closed", "grey")
+                  : new Tag("Completed", "green");
           case MISSING -> new Tag("Needed first", "yellow");
           default -> new Tag("Also to do", "grey");
         };

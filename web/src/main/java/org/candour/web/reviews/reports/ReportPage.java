@@ -6,10 +6,12 @@ import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.Gaps;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
+import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.challenges.ChallengeList;
@@ -101,9 +103,17 @@ public record ReportPage(
         .orElse("");
   }
 
+  /** What was sent before this version existed was something else. */
   private static String sentOn(ReportView report) {
+    long version = report.status().response().map(JournalEntry::sequence).orElse(0L);
+    Journal journal = Journal.of(report.caseView().history());
     return report.template().sentAt().stream()
-        .flatMap(id -> report.review().step(id).flatMap(StepStatus::met).stream())
+        .flatMap(id -> report.review().step(id).stream())
+        .filter(
+            step ->
+                step.sequence().orElse(0L) > version
+                    && !Gaps.lacksReport(report.review(), step, journal))
+        .flatMap(step -> step.met().stream())
         .findFirst()
         .map(when -> LondonTime.format(when.day()))
         .orElse("");

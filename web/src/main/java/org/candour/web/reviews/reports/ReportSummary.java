@@ -61,10 +61,13 @@ public record ReportSummary(
     return ReviewUrls.report(caseUrl, review);
   }
 
-  private static boolean isUnsent(ReviewStatus review, ReportTemplate template) {
+  private static boolean isUnsent(CaseView view, ReviewStatus review, ReportTemplate template) {
     return template.sentAt().stream()
         .flatMap(id -> review.step(id).stream())
-        .anyMatch(step -> step.state() == StepStatus.State.OPEN);
+        .anyMatch(
+            step ->
+                step.state() == StepStatus.State.OPEN
+                    || SendingRule.isOwedAgain(review, step, view.history()));
   }
 
   private static String describe(ReportStatus.State state, String recipient) {
@@ -89,7 +92,10 @@ public record ReportSummary(
     boolean signedOff = status.state() == ReportStatus.State.SIGNED_OFF;
     boolean superseded = signedOff && SendingRule.isSuperseded(review, view.history());
     String reading =
-        signedOff && !superseded && isUnsent(review, template) && view.caller().canActForOthers()
+        signedOff
+                && !superseded
+                && isUnsent(view, review, template)
+                && view.caller().canActForOthers()
             ? "Send the report"
             : "Read the report";
     String editing =

@@ -35,7 +35,7 @@ public record SendingForm(ReportSending sending) {
     String caseUrl = CaseHeader.url(report.caseView());
     return new View(
         report.template().address().orElse(""),
-        ReportSending.needsOnlyAnswers(sending.step())
+        sending.step().needsOnlyAnswers()
             ? ""
             : CaseHeader.stepsUrl(caseUrl, report.review().review())
                 + Urls.of(sending.step().id(), "do")
