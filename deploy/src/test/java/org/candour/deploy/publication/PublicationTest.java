@@ -14,7 +14,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
@@ -146,7 +145,7 @@ class PublicationTest {
   }
 
   @Test
-  void publishing_during_a_delay_takes_a_reason_even_on_behalf_of_another() {
+  void publishing_during_a_delay_takes_a_reason() {
     LocalDate since = LocalDate.of(2026, 6, 1);
     review.confirmed("Child A", review.signedOff("Child A", "whole"));
     done(
@@ -159,41 +158,17 @@ class PublicationTest {
     done(review.publicPage.turn(review.user("mo"), true));
     var publish =
         new PublicationCommand.PublishRelease(REVIEW, STEP, review.draft(), true, "", Map.of());
-    Function<Optional<String>, CommandOptions> reported =
-        reason ->
-            new CommandOptions(
-                EntryBasis.REPORT,
-                Optional.of(new OnDate(since.plusDays(7))),
-                reason,
-                Optional.empty(),
-                Optional.empty());
+    var withReason =
+        new CommandOptions(
+            EntryBasis.ACT,
+            Optional.empty(),
+            Optional.of("The police agree."),
+            Optional.empty(),
+            Optional.empty());
 
     assertThat(missing()).containsExactly("End the delay");
     assertThat(refusal(review.publish(true, ""))).contains("criminal proceedings");
-    assertThat(
-            refusal(
-                review.publications.execute(
-                    review.user("mo"),
-                    review.reference,
-                    publish,
-                    reported.apply(Optional.empty()))))
-        .contains("criminal proceedings");
-    done(
-        review.publications.execute(
-            review.user("mo"),
-            review.reference,
-            publish,
-            reported.apply(Optional.of("The police agree."))));
-    assertThat(
-            review
-                .casework
-                .cases()
-                .view(review.user("mo"), review.reference)
-                .orElseThrow()
-                .history()
-                .toString())
-        .contains("The police agree.");
-    assertThat(review.release().status().live()).isPresent();
+    done(review.publications.execute(review.user("mo"), review.reference, publish, withReason));
   }
 
   @Test

@@ -261,18 +261,13 @@ record PublicationValidator(
     }
     new PublicationChecklist(target.review(), target.step(), context.happened().day())
         .holds(caseFile, context.assessment().facts())
-        .forEach(hold -> validateHold(hold, event));
+        .forEach(this::validateHold);
   }
 
-  /** The public page changes now, so calling that a past event does not excuse it. */
-  private void validateHold(
-      PublicationChecklist.Item hold, PublicationEvent.ReleasePublished event) {
-    boolean binds =
-        context.proposal().strictness().includes(Strictness.FULL)
-            && (event.hosted() || !context.reported());
-    if (binds && context.proposal().why().orElse("").isBlank()) {
-      result.addViolation(
-          Reason.input("why", hold.detail()).withRule(hold.rule()).withRemedy(hold.name() + "."));
+  /** A past event, or a released client's act, goes ahead with a note. */
+  private void validateHold(PublicationChecklist.Item hold) {
+    if (context.proposal().strictness().includes(Strictness.FULL) && !context.reported()) {
+      result.addViolation(Reason.of(hold.rule(), hold.detail()).withRemedy(hold.name() + "."));
     } else {
       result.note(Optional.empty(), hold.detail());
     }
