@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicationCommand;
@@ -33,6 +35,7 @@ import org.candour.application.reviews.reports.ReportTask;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.document.read.inspect.TextLocation;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.tenancy.PersonId;
@@ -139,6 +142,56 @@ class PublicationTest {
                 Optional.of("She has asked us not to contact her."),
                 Optional.empty(),
                 Optional.empty())));
+  }
+
+  @Test
+  void publishing_during_a_delay_takes_a_reason() {
+    LocalDate since = LocalDate.of(2026, 6, 1);
+    review.confirmed("Child A", review.signedOff("Child A", "whole"));
+    done(
+        review.record(
+            "mo",
+            new DelayCommand.StartDelay(
+                REVIEW, DelayKind.CRIMINAL_PROCEEDINGS, since, since.plusMonths(3), "A trial."),
+            CommandOptions.now()));
+    review.waitDays(7);
+    done(review.publicPage.turn(review.user("mo"), true));
+    var publish =
+        new PublicationCommand.PublishRelease(REVIEW, STEP, review.draft(), true, "", Map.of());
+    var withReason =
+        new CommandOptions(
+            EntryBasis.ACT,
+            Optional.empty(),
+            Optional.of("The police agree."),
+            Optional.empty(),
+            Optional.empty());
+
+    assertThat(missing()).containsExactly("End the delay");
+    assertThat(refusal(review.publish(true, ""))).contains("criminal proceedings");
+    done(review.publications.execute(review.user("mo"), review.reference, publish, withReason));
+  }
+
+  @Test
+  void a_living_adult_is_not_overlooked_when_their_review_is_published() {
+    review.confirmed("Adult A", review.signedOff("Adult A", "whole"));
+    done(
+        review.record(
+            "mo",
+            new ReviewCommand.RecordFacts(
+                Map.of("born", new Value.Moment(new OnDate(LocalDate.of(1950, 1, 9))))),
+            CommandOptions.now()));
+    review.waitDays(7);
+
+    assertThat(missing()).containsExactly("Contact the subject, or say why you will not");
+    assertThat(refusal(review.publish(false, "https://www.example.org/a")))
+        .contains("living subject");
+    done(
+        review.record(
+            "mo",
+            new ContactCommand.RecordContact(
+                REVIEW, "family-shown", "subject", "done", Optional.empty()),
+            CommandOptions.now()));
+    done(review.publish(false, "https://www.example.org/a"));
   }
 
   private List<String> missing() {

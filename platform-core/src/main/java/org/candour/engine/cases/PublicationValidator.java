@@ -33,6 +33,7 @@ import org.candour.engine.publication.ReleasableFiles;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates preparing, confirming, publishing and withdrawing a release. */
@@ -257,6 +258,18 @@ record PublicationValidator(
     }
     if (target.status().editions().isEmpty() && !context.reported()) {
       requireFamilyPrepared(target);
+    }
+    new PublicationChecklist(target.review(), target.step(), context.happened().day())
+        .holds(caseFile, context.assessment().facts())
+        .forEach(this::validateHold);
+  }
+
+  /** A past event, or a released client's act, goes ahead with a note. */
+  private void validateHold(PublicationChecklist.Item hold) {
+    if (context.proposal().strictness().includes(Strictness.FULL) && !context.reported()) {
+      result.addViolation(Reason.of(hold.rule(), hold.detail()).withRemedy(hold.name() + "."));
+    } else {
+      result.note(Optional.empty(), hold.detail());
     }
   }
 
