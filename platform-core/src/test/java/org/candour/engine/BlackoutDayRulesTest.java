@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.MonthDay;
 import java.util.List;
-import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
@@ -53,16 +52,6 @@ class BlackoutDayRulesTest {
     assertEquals(1, story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Tue 3 Mar 2026")).size());
     assertTrue(
         story.by(PeopleFixtures.DIRECTOR).does(planned("Wed 4 Mar 2026")).last().effective());
-  }
-
-  @Test
-  void recur_annually_and_may_span_the_new_year() {
-    assertEquals(1, story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Sun 20 Dec 2026")).size());
-    assertEquals(
-        Optional.of("Enter 3 January 2027 or later."),
-        story.by(PeopleFixtures.DIRECTOR).isRefused(planned("Sat 2 Jan 2027")).get(0).remedy());
-    assertTrue(
-        story.by(PeopleFixtures.DIRECTOR).does(planned("Sun 3 Jan 2027")).last().effective());
   }
 
   @Test

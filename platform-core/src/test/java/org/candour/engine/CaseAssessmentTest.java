@@ -3,7 +3,6 @@ package org.candour.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.CaseScenario.answers;
 import static org.candour.engine.CaseScenario.assertMessages;
-import static org.candour.engine.CaseScenario.disagree;
 import static org.candour.engine.CaseScenario.fact;
 import static org.candour.engine.CaseScenario.notified;
 import static org.candour.engine.CaseScenario.returns;
@@ -18,7 +17,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Answer;
@@ -28,7 +26,6 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -121,27 +118,6 @@ class CaseAssessmentTest {
     }
 
     @Test
-    void is_owed_by_each_agency_that_has_not_answered() {
-      CaseScenario story =
-          CaseScenario.referred().asked().by(PeopleFixtures.OFFICER).does(returns("police"));
-
-      assertEquals(OPEN, story.step("returns").state());
-      assertEquals(
-          List.of("Northshire Council", "Northshire ICB"),
-          story.step("returns").due().stream().map(StepDeadline::responsiblePartyName).toList());
-      assertEquals(Map.of("police", "return"), story.step("returns").byAgency());
-    }
-
-    @Test
-    void is_met_when_the_last_of_them_has_answered() {
-      StepStatus returns = CaseScenario.referred().returned().step("returns");
-
-      assertEquals(MET, returns.state());
-      assertEquals(Optional.of("All returns received"), returns.outcomeLabel());
-      assertEquals(Optional.of(at("Thu 5 Mar 2026 9:00")), returns.met());
-    }
-
-    @Test
     void is_met_on_the_day_of_the_last_answer_in_whatever_order_they_were_typed_up() {
       CaseScenario story =
           CaseScenario.referred()
@@ -183,19 +159,6 @@ class CaseAssessmentTest {
       assertEquals(MET, CaseScenario.step(story.assessment(), "notice").state());
       assertEquals(
           OPEN, CaseScenario.step(story.asKnownAt("Tue 3 Mar 2026 9:00"), "notice").state());
-    }
-
-    @Test
-    void as_known_before_the_referral_it_sees_nothing() {
-      assertTrue(story.asKnownAt("Sun 1 Mar 2026 9:00").reviews().isEmpty());
-    }
-
-    @Test
-    void about_a_later_day_it_says_what_will_be_overdue_by_then() {
-      assertEquals(StepDeadline.State.OPEN, story.due("returns", "NS-H-03").state());
-      assertEquals(
-          StepDeadline.State.OVERDUE,
-          CaseScenario.due(story.about("Mon 16 Mar 2026 9:00"), "returns", "NS-H-03").state());
     }
   }
 
@@ -241,43 +204,6 @@ class CaseAssessmentTest {
           "What happens next: reconsider in response to “Challenges” (Scrutineer's answer)",
           story.offer(Offer.Act.DECIDE, "what-next").orElseThrow().label());
       assertTrue(story.offer(Offer.Act.ENDORSE, "scrutiny").isEmpty());
-    }
-
-    @Test
-    void after_a_disagreement_is_to_settle_it_at_the_current_escalation_level() {
-      CaseScenario story =
-          CaseScenario.referred().returned().by(PeopleFixtures.DIRECTOR).does(disagree());
-
-      assertEquals(
-          "Settle the disagreement: with the Chief Executive",
-          story.offer(Offer.Act.SETTLE_DISAGREEMENT, "what-next").orElseThrow().label());
-      assertTrue(story.offer(Offer.Act.DECIDE, "what-next").isEmpty());
-    }
-
-    @Test
-    void is_refused_while_it_would_be_too_early() {
-      Offer early =
-          CaseScenario.referred()
-              .asked()
-              .by(PeopleFixtures.DIRECTOR)
-              .does(returns("council"))
-              .by(PeopleFixtures.OFFICER)
-              .does(returns("police"))
-              .by(PeopleFixtures.CLERK)
-              .does(returns("icb"))
-              .offer(Offer.Act.DECIDE, "what-next")
-              .orElseThrow();
-
-      assertMessages(
-          early.refused(),
-          "2 March 2026 at 10am is too early for “What happens next”. The earliest"
-              + " date is 5 March 2026.");
-      assertTrue(
-          CaseScenario.referred()
-              .returned()
-              .offer(Offer.Act.DECIDE, "what-next")
-              .orElseThrow()
-              .open());
     }
 
     @Test

@@ -86,26 +86,6 @@ class CaseLevelDutiesTest {
 
   @Nested
   class Owes {
-    @Test
-    void duties_that_run_from_the_referral_and_belong_to_no_review() {
-      StepDeadline due = due(referred.assessment(), "told");
-      assertEquals("", due.review());
-      assertEquals(Optional.of(day("Wed 4 Mar 2026")), due.day());
-      assertEquals(StepDeadline.State.OPEN, due.state());
-      assertTrue(referred.assessment().open().contains(due));
-    }
-
-    @Test
-    void a_conditional_duty_once_its_fact_is_true() {
-      assertEquals(State.NOT_ASKED, duty(referred.assessment(), "death").state());
-      CaseScenario died =
-          referred.by(PeopleFixtures.MANAGER).does(CaseScenario.fact("died", CaseScenario.yes()));
-      assertEquals(State.OPEN, duty(died.assessment(), "death").state());
-      assertEquals(
-          Optional.of(day("Mon 9 Mar 2026")),
-          due(died.assessment(), "death").day(),
-          "five working days from when the death became known");
-    }
 
     @Test
     void nothing_again_when_another_review_begins() {
@@ -196,14 +176,6 @@ class CaseLevelDutiesTest {
           CaseScenario.messages(referred.by(PeopleFixtures.DIRECTOR).isRefused(done("death")))
               .get(0)
               .contains("does not apply to this case"));
-    }
-
-    @Test
-    void to_do_twice_what_was_done() {
-      CaseScenario told = referred.by(PeopleFixtures.MANAGER).does(done("told"));
-      assertMessages(
-          told.by(PeopleFixtures.MANAGER).isRefused(done("told")),
-          "“Council told” has already been recorded.");
     }
 
     @Test

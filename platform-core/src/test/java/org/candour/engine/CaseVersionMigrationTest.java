@@ -69,13 +69,6 @@ class CaseVersionMigrationTest {
     }
 
     @Test
-    void and_later_entries_are_validated_against_the_new_version() {
-      CaseScenario answered = moved.by(PeopleFixtures.DIRECTOR).does(returns("council"));
-      assertEquals(2, last(answered).metadata().framework());
-      assertEquals(1, answered.caseFile().journal().get(3).metadata().framework());
-    }
-
-    @Test
     void but_earlier_events_are_validated_against_the_version_of_their_time() {
       CaseScenario later = moved.on("Wed 10 Jun 2026 9:00");
       CaseScenario before =

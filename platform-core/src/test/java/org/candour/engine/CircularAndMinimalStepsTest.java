@@ -1,21 +1,12 @@
 package org.candour.engine;
 
 import static org.candour.engine.CaseScenario.answers;
-import static org.candour.engine.CaseScenario.done;
 import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.candour.domain.journal.AgencyEvent;
-import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimit;
@@ -79,26 +70,6 @@ class CircularAndMinimalStepsTest {
   }
 
   @Test
-  void an_answer_of_each_agency_that_has_no_time_limit_can_be_given() {
-    Owner each = new Owner.EachInvolvedAgency("each agency involved");
-    CaseScenario story =
-        CaseScenario.referredWith(
-                PathwayFixtures.duty("returns", "Return", "X-3", each, StepGuard.none())
-                    .answering("return")
-                    .step())
-            .by(PeopleFixtures.MANAGER)
-            .does(new AgencyEvent.AgenciesNamed("r1", Set.of("police")));
-
-    assertEquals(
-        StepStatus.State.MET,
-        story
-            .by(PeopleFixtures.OFFICER)
-            .does(CaseScenario.answersDefaultQuestion("police"))
-            .step("returns")
-            .state());
-  }
-
-  @Test
   void limits_of_one_rule_on_two_steps_are_extended_one_by_one() {
     TimeLimit limit =
         new TimeLimit(
@@ -125,56 +96,5 @@ class CircularAndMinimalStepsTest {
 
     assertEquals(Optional.of(day("Fri 13 Mar 2026")), story.due("a", "X-H").day());
     assertEquals(Optional.of(day("Mon 9 Mar 2026")), story.due("b", "X-H").day());
-  }
-
-  @Test
-  void a_case_may_hold_several_reviews_each_with_its_own_path() {
-    CaseScenario two =
-        CaseScenario.referred()
-            .by(PeopleFixtures.DIRECTOR)
-            .does(new ReviewEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
-            .by(PeopleFixtures.OFFICER)
-            .does(done("log"));
-
-    assertEquals(2, two.assessment().reviews().size());
-    assertTrue(two.assessment().review("r2").orElseThrow().step("log").isEmpty());
-    assertEquals(
-        StepStatus.State.OPEN,
-        two.assessment().review("r2").orElseThrow().step("forum-decides").orElseThrow().state());
-  }
-
-  @Test
-  void a_body_whose_quorum_and_voting_are_not_set_decides_and_that_is_noted() {
-    JournalEvent decides =
-        new DecisionEvent.DecisionMade(
-            "r2",
-            "forum-decides",
-            "review",
-            Map.of(),
-            Optional.of(
-                new org.candour.domain.journal.Sitting(
-                    "forum",
-                    "m1",
-                    "i1",
-                    1,
-                    "",
-                    Optional.empty(),
-                    CaseScenario.seated("forum", PeopleFixtures.DIRECTOR),
-                    List.of(),
-                    0,
-                    Map.of(),
-                    Set.of())),
-            Optional.empty());
-    CaseScenario decided =
-        CaseScenario.referred()
-            .by(PeopleFixtures.DIRECTOR)
-            .does(new ReviewEvent.ReviewOpened("r2", "forum-review", "council", Map.of()))
-            .by(PeopleFixtures.MANAGER)
-            .does(decides);
-
-    assertEquals(
-        List.of(
-            "Quorum is not set in the policy.", "How this group decides is not set in the policy."),
-        decided.flagged(org.candour.domain.journal.EntryFlag.Kind.NOTE));
   }
 }

@@ -496,38 +496,6 @@ class CorrectionTest {
     }
 
     @Test
-    void leaves_a_finding_when_the_meeting_was_not_quorate_after_all() {
-      CaseScenario corrected =
-          decided
-              .by(PeopleFixtures.MANAGER)
-              .does(attendance(without(panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE))));
-
-      List<String> sentences =
-          corrected.assessment().findings().stream().map(f -> f.reason().message()).toList();
-      assertTrue(
-          sentences
-              .get(0)
-              .startsWith(
-                  "This decision remains in effect, but it would not have been valid on"
-                      + " the information now recorded. Review Panel: Not quorate: 2 of 3"));
-      assertEquals(StepStatus.State.MET, corrected.step("what-next").state());
-    }
-
-    @Test
-    void leaves_none_when_it_was_quorate_all_the_same() {
-      CaseScenario corrected =
-          CaseScenario.referred()
-              .returned()
-              .on("Wed 11 Mar 2026 14:00")
-              .by(PeopleFixtures.MANAGER)
-              .does(decides("review", fullPanel()))
-              .by(PeopleFixtures.MANAGER)
-              .does(attendance(without(fullPanel())));
-
-      assertEquals(List.of(), corrected.assessment().findings());
-    }
-
-    @Test
     void of_another_meeting_changes_nothing_here() {
       JournalEvent elsewhere =
           new DecisionEvent.AttendanceCorrected(

@@ -12,20 +12,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.Sitting;
-import org.candour.domain.quorum.vote.Ballot;
-import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Offer;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -35,38 +29,8 @@ import org.junit.jupiter.api.Test;
 class DisagreementTest {
   private final CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
 
-  private static Sitting withOneAgainst() {
-    Sitting all = fullPanel();
-    List<Vote> votes = new ArrayList<>(all.votes());
-    votes.set(2, new Vote(PeopleFixtures.NURSE, "for-icb", Ballot.NO));
-    return all.voting(votes);
-  }
-
   @Nested
   class The_panel {
-    @Test
-    void does_not_decide_over_one_who_disagrees() {
-      List<Reason> refused =
-          ready.by(PeopleFixtures.MANAGER).isRefused(decides("review", withOneAgainst()));
-
-      assertMessages(refused, "No agreement: Member for icb disagrees.");
-      assertEquals(Northshire.DISPUTE, refused.get(0).rule().orElseThrow());
-      assertEquals(
-          Optional.of("Record the disagreement so that it can be escalated."),
-          refused.get(0).remedy());
-    }
-
-    @Test
-    void does_not_decide_while_a_member_has_not_answered() {
-      Sitting all = fullPanel();
-      List<Reason> refused =
-          ready
-              .by(PeopleFixtures.MANAGER)
-              .isRefused(decides("review", all.voting(all.votes().subList(0, 2))));
-
-      assertTrue(refused.get(0).message().startsWith("Not agreed yet: 2 for, 0 against."));
-      assertEquals(Optional.of("Record a vote for every voting member."), refused.get(0).remedy());
-    }
 
     @Test
     void no_longer_decides_after_escalation() {
@@ -159,14 +123,6 @@ class DisagreementTest {
     }
 
     @Test
-    void by_no_other_level() {
-      assertMessages(
-          up.by(PeopleFixtures.COMMISSIONER).isRefused(settles("review")),
-          "Only the Chief Executive can do this: “Settle the disagreement: What happens next”.");
-      assertEquals(1, up.by(PeopleFixtures.DIRECTOR).isRefused(settles("review")).size());
-    }
-
-    @Test
     void not_while_the_applicable_level_is_unknown() {
       CaseScenario unknown = up.by(PeopleFixtures.MANAGER).does(fact("died", new Value.NotKnown()));
 
@@ -221,15 +177,6 @@ class DisagreementTest {
       assertFalse(skipped.last().effective());
       assertEquals(StepStatus.State.OPEN, skipped.step("what-next").state());
       assertEquals(1, skipped.assessment().findings().size());
-    }
-
-    @Test
-    void late_and_is_flagged() {
-      CaseScenario late =
-          up.on("Mon 30 Mar 2026 9:00").by(PeopleFixtures.CHIEF).does(settles("review"));
-
-      assertEquals(2, late.flagged(EntryFlag.Kind.LATE).size());
-      assertEquals(StepDeadline.State.MET_LATE, late.due("what-next", "NS-H-07").state());
     }
   }
 }

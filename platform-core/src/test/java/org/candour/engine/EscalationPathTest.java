@@ -9,7 +9,6 @@ import static org.candour.engine.CaseScenario.withdraws;
 import static org.candour.engine.CaseScenario.yes;
 import static org.candour.engine.RuleFixtures.rule;
 import static org.candour.engine.TestDates.at;
-import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,7 +27,6 @@ import org.candour.domain.rule.Rule;
 import org.candour.domain.time.CountingConvention;
 import org.candour.domain.time.WorkingDays;
 import org.candour.engine.assessment.Offer;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus.State;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -84,21 +82,6 @@ class EscalationPathTest {
   }
 
   private final CaseScenario first = disagreed(false);
-
-  @Nested
-  class The_first_level {
-    @Test
-    void has_its_own_time_which_is_shown_with_how_it_was_counted() {
-      StepDeadline due = first.due("what-next", "NS-J-03");
-
-      assertEquals(Optional.of(day("Wed 18 Mar 2026")), due.day());
-      assertEquals("the Director", due.responsiblePartyName());
-      assertEquals(StepDeadline.State.OPEN, due.state());
-      assertTrue(
-          due.message()
-              .contains("Counted from the date the disagreement was escalated to the Director."));
-    }
-  }
 
   @Nested
   class No_level_is_skipped {

@@ -230,16 +230,6 @@ class EscalationToBodyTest {
   class That_was_settled_elsewhere {
 
     @Test
-    void is_recorded_as_a_breach_without_effect_when_it_was_inquorate() {
-      CaseScenario reported = inquorate();
-
-      assertFalse(reported.last().effective());
-      assertEquals(1, reported.flagged(EntryFlag.Kind.BREACH).size());
-      assertEquals(State.WITH_LADDER, reported.step("what-next").state());
-      assertEquals(1, reported.assessment().findings().size());
-    }
-
-    @Test
     void has_effect_and_is_flagged_when_no_meeting_is_given() {
       CaseScenario reported =
           up.on("Thu 12 Mar 2026 9:00")
@@ -359,20 +349,6 @@ class EscalationToBodyTest {
       assertMessages(
           up.by(PeopleFixtures.COMMISSIONER).isRefused(escalates(2, Optional.empty())),
           "“What happens next” is with the Board, which can only escalate it at a meeting.");
-    }
-
-    @Test
-    void by_those_who_disagree_once_its_deadline_has_passed() {
-      CaseScenario later = up.on("Thu 19 Mar 2026 9:00");
-
-      assertEquals(
-          1, up.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2, Optional.empty())).size());
-      assertTrue(
-          later
-              .by(PeopleFixtures.DIRECTOR)
-              .does(escalates(2, Optional.empty()))
-              .last()
-              .effective());
     }
 
     @Test

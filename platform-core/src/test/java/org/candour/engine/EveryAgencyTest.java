@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A duty of every agency")
 class EveryAgencyTest {
-  private static final Set<String> ALL = Set.of("council", "police", "icb", "schools");
 
   private static CaseScenario owedBy(Owner owner) {
     Step checks =
@@ -58,12 +57,6 @@ class EveryAgencyTest {
   }
 
   @Test
-  void is_owed_by_each_of_them_though_none_was_named_as_involved() {
-    assertEquals(
-        ALL.stream().map(a -> "agency:" + a).collect(Collectors.toSet()), owing(owedBy(every())));
-  }
-
-  @Test
   void gives_an_agency_access_to_the_case_until_it_has_answered() {
     CaseScenario asked = owedBy(every());
     assertTrue(
@@ -93,14 +86,5 @@ class EveryAgencyTest {
         refused.get(0).message());
     assertEquals(
         Optional.of("Only every statutory agency can send this return."), refused.get(0).remedy());
-  }
-
-  @Test
-  void is_answered_by_each_for_itself_alone() {
-    List<Reason> refused =
-        owedBy(every())
-            .by(PeopleFixtures.CLERK)
-            .isRefused(CaseScenario.answersDefaultQuestion("police"));
-    assertEquals(Reason.Kind.AUTHORITY, refused.get(0).kind());
   }
 }

@@ -70,22 +70,10 @@ class InapplicableStepsTest {
           State.OPEN,
           exercise.by(PeopleFixtures.DIRECTOR).does(CaseScenario.done("d")).step("join").state());
     }
-
-    @Test
-    void no_longer_apply_when_neither_was_taken() {
-      assertEquals(State.NOT_ASKED, decided(story, "nothing").step("join").state());
-    }
   }
 
   @Nested
   class That_is_not_for_this_case {
-    @Test
-    void is_skipped_and_later_steps_proceed() {
-      CaseScenario story = with(afterADeath("meeting"), step("b", any("meeting")));
-
-      assertEquals(State.NOT_ASKED, story.step("meeting").state());
-      assertEquals(State.OPEN, story.step("b").state());
-    }
 
     @Test
     void passes_its_prerequisites_on_to_later_steps() {

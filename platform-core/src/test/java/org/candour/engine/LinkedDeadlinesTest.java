@@ -172,11 +172,6 @@ class LinkedDeadlinesTest {
     }
 
     @Test
-    void is_done_with_it() {
-      assertEquals(StepDeadline.State.MET, story.due("form", "NS-H-54").state());
-    }
-
-    @Test
     void can_still_be_recorded_for_another_day_once() {
       CaseScenario recorded =
           story

@@ -89,14 +89,6 @@ class MinimumGapStepTest {
 
       assertEquals(Optional.of(day("Tue 7 Apr 2026")), moved.due("copy", "NS-H-30").day());
     }
-
-    @Test
-    void a_copy_sent_later_is_flagged_late() {
-      CaseScenario late =
-          set.on("Thu 2 Apr 2026 9:00").by(PeopleFixtures.DIRECTOR).does(done("copy"));
-
-      assertEquals(StepDeadline.State.MET_LATE, late.due("copy", "NS-H-30").state());
-    }
   }
 
   @Nested

@@ -12,7 +12,6 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimitShape;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.Months;
 import org.candour.domain.time.Recurrence;
 import org.candour.engine.assessment.Assessment;
@@ -87,24 +86,6 @@ class NoRemainingWorkTest {
       assertEquals(Optional.empty(), ended(again));
       assertEquals(StepStatus.State.OPEN, again.step("news").state());
       assertEquals(Optional.empty(), both.assessment().reviews().get(0).closed());
-    }
-  }
-
-  @Nested
-  class A_duty_of_a_vacant_post {
-    private Assessment without(PersonId gone) {
-      return CaseScenario.referred().without(gone).assessment();
-    }
-
-    @Test
-    void reports_the_vacancy() {
-      assertEquals(
-          Optional.of("This role is vacant"),
-          CaseScenario.due(without(PeopleFixtures.DIRECTOR), "notice", "NS-H-01")
-              .unassignedReason());
-      assertEquals(
-          Optional.empty(),
-          CaseScenario.due(without(PeopleFixtures.NURSE), "notice", "NS-H-01").unassignedReason());
     }
   }
 

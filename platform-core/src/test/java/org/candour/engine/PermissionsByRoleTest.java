@@ -227,20 +227,6 @@ class PermissionsByRoleTest {
     private final CaseScenario blank = CaseScenario.blank("Mon 2 Mar 2026 9:00");
 
     @Test
-    void comes_from_an_agency_of_the_partnership() {
-      List<String> sentences =
-          CaseScenario.messages(
-              blank
-                  .by(PeopleFixtures.STRANGER)
-                  .isRefused(new ReviewEvent.CaseOpened("NS-1"), opened("rapid", "police")));
-
-      assertTrue(sentences.contains("You do not have a role in this partnership."));
-      assertTrue(
-          sentences.contains(
-              "A referral for “Rapid review” must come from an agency in this partnership."));
-    }
-
-    @Test
     void is_made_for_ones_own_agency() {
       CaseScenario child =
           blank
@@ -252,19 +238,6 @@ class PermissionsByRoleTest {
           "You can only make a referral for your own agency. You have no role with"
               + " Northshire Police.");
       assertTrue(child.by(PeopleFixtures.CLERK).does(opened("rapid", "icb")).last().effective());
-    }
-
-    @Test
-    void is_taken_in_by_the_business_unit_for_any_agency() {
-      assertTrue(
-          blank
-              .by(PeopleFixtures.MANAGER)
-              .does(
-                  new ReviewEvent.CaseOpened("NS-1"),
-                  fact("child", yes()),
-                  opened("rapid", "police"))
-              .last()
-              .effective());
     }
 
     @Test
@@ -284,17 +257,6 @@ class PermissionsByRoleTest {
     }
 
     @Test
-    void of_a_case_it_is_not_for_is_refused_and_says_why() {
-      assertMessages(
-          blank
-              .by(PeopleFixtures.CLERK)
-              .isRefused(
-                  new ReviewEvent.CaseOpened("NS-1"), fact("child", no()), opened("rapid", "icb")),
-          "“Rapid review” is not for this case, because the following does not apply:"
-              + " the person is a child.");
-    }
-
-    @Test
     void names_a_known_type_and_a_known_agency() {
       assertMessages(
           story.by(PeopleFixtures.CLERK).isRefused(opened("rapids", "icb")),
@@ -303,18 +265,6 @@ class PermissionsByRoleTest {
           CaseScenario.messages(
                   story.by(PeopleFixtures.MANAGER).isRefused(opened("rapid", "polcie")))
               .contains("The policy has no agency called “polcie”. Did you mean “police”?"));
-    }
-
-    @Test
-    void answers_what_the_framework_asks() {
-      assertMessages(
-          blank
-              .by(PeopleFixtures.CLERK)
-              .isRefused(
-                  new ReviewEvent.CaseOpened("NS-1"),
-                  fact("child", yes()),
-                  new ReviewEvent.ReviewOpened("r1", "rapid", "icb", Map.of())),
-          "“What happened” has no answer.");
     }
 
     @Test

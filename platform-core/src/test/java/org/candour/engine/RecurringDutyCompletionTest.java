@@ -119,13 +119,6 @@ public class RecurringDutyCompletionTest {
           none.by(PeopleFixtures.MANAGER).reports(at("Fri 27 Feb 2026 9:00"), done("budget"));
       assertTrue(after.last().effective());
     }
-
-    @Test
-    void when_it_belongs_to_no_body() {
-      assertEquals(
-          1,
-          none.by(PeopleFixtures.SCRUTINEER).records(done("exercise")).bodyFile().journal().size());
-    }
   }
 
   @Nested

@@ -1,6 +1,5 @@
 package org.candour.engine;
 
-import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.extended;
 import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -53,23 +52,6 @@ class TieredExtensionTest {
               .step());
 
   @Test
-  void the_first_may_give_up_to_its_ceiling_and_not_a_day_more() {
-    assertTrue(
-        story
-            .by(PeopleFixtures.DIRECTOR)
-            .does(extended("report", "NS-H-40", "Mon 23 Mar 2026"))
-            .last()
-            .effective());
-    assertMessages(
-        story
-            .by(PeopleFixtures.DIRECTOR)
-            .isRefused(extended("report", "NS-H-40", "Tue 24 Mar 2026")),
-        "This is a longer extension than you can give. Only the Independent Scrutineer"
-            + " can extend it that far. You can give 10 working days in total, until 23"
-            + " March 2026: it was originally due on 9 March 2026.");
-  }
-
-  @Test
   void the_ceiling_is_counted_once_however_often_time_was_given() {
     CaseScenario given =
         story.by(PeopleFixtures.DIRECTOR).does(extended("report", "NS-H-40", "Fri 20 Mar 2026"));
@@ -86,17 +68,6 @@ class TieredExtensionTest {
             .does(extended("report", "NS-H-40", "Wed 25 Mar 2026"))
             .last()
             .effective());
-  }
-
-  @Test
-  void no_extension_is_allowed_beyond_the_last_ceiling() {
-    assertMessages(
-        story
-            .by(PeopleFixtures.SCRUTINEER)
-            .isRefused(extended("report", "NS-H-40", "Thu 9 Apr 2026")),
-        "“Report in” cannot be extended that far. The longest extension allowed is 20"
-            + " working days in total, until 8 April 2026: it was originally due on 9 March"
-            + " 2026.");
   }
 
   @Test

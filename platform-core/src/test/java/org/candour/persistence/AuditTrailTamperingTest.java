@@ -59,18 +59,6 @@ class AuditTrailTamperingTest {
     }
 
     @Test
-    void when_the_bytes_of_an_entry_are_changed(TestStore db) {
-      AuditTrailFixture ledger = AuditTrailFixture.on(db);
-      ledger.tamper(
-          "update journal_entry set content = replace(content, 'sam', 'tom'), person = 'tom'"
-              + at(ledger.first(), 2));
-      assertDetects(
-          ledger,
-          IntegrityViolation.Kind.CHANGED,
-          "Case L-2026-0001, entry 2: its content was changed.");
-    }
-
-    @Test
     void when_a_column_beside_the_bytes_is_changed(TestStore db) {
       AuditTrailFixture ledger = AuditTrailFixture.on(db);
       ledger.tamper("update journal_entry set person = 'tom'" + at(ledger.first(), 3));

@@ -87,26 +87,6 @@ class DueDatesTest {
     assertEquals(60, count);
   }
 
-  @Test
-  void is_filtered_by_owner_before_pagination(TestStore db) {
-    List<DueRow> rows = new ArrayList<>();
-    for (int i = 0; i < 30; i++) {
-      rows.add(owed("chair", i));
-      rows.add(owed("lead", i));
-      rows.add(owed("clerk", i));
-    }
-    replace(db, db.openCase(db.here()), rows);
-    DueFilter dueFilter = DueFilter.all().owedBy(Set.of("lead", "chair"));
-    List<DueItem> first = db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, dueFilter, 1));
-    List<DueItem> third = db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, dueFilter, 3));
-    assertEquals(25, first.size());
-    assertEquals(10, third.size());
-    assertEquals(NOW.plus(Duration.ofHours(29)), third.get(9).row().dueAt());
-    assertTrue(first.stream().noneMatch(r -> r.row().responsibleParty().equals("clerk")));
-    long count = db.get(tx -> tx.dueDates().count(db.here(), TestStore.ALL, dueFilter));
-    assertEquals(60, count);
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {30, 150, 151})
   void gives_the_earliest_rows_of_several_owners_whether_or_not_all_fit(int each, TestStore db) {

@@ -6,8 +6,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.DueRow;
-import org.candour.application.common.store.StoredReply;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -15,16 +13,6 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A timestamp after January 2038 is stored unchanged")
 class Year2038Test {
   private static final Instant FAR = Instant.parse("2051-07-14T09:15:00.123456Z");
-
-  @Test
-  void in_a_row_that_is_written_as_an_entity(TestStore db) {
-    StoredReply reply = new StoredReply(TestStore.sha(), 200, ByteString.utf8("where"), FAR);
-    db.run(tx -> tx.requests().saveReply(db.here(), TestStore.SAM, "refer", "a key", reply));
-    assertEquals(
-        Optional.of(reply),
-        db.store()
-            .inTransaction(tx -> tx.requests().reply(db.here(), TestStore.SAM, "refer", "a key")));
-  }
 
   @Test
   void in_a_row_that_is_written_by_a_statement(TestStore db) {

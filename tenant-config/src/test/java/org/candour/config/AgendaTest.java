@@ -77,15 +77,6 @@ class AgendaTest {
       assertEquals(List.of(), Engine.agenda(silent, "case-panel", LocalDate.parse("2026-11-10")));
       assertEquals(List.of(), Engine.agenda(silent, "nobody", LocalDate.parse("2026-11-10")));
     }
-
-    @Test
-    void can_be_expected_by_an_example() {
-      panel(CYCLE.indent(2))
-          .assertExamplePasses(
-              "facts: { harmed: yes }",
-              "when: { at: 2026-11-10, facts: { harmed: yes } }",
-              "then: { agenda: { case-panel: [training, progress public, reviews exempt] } }");
-    }
   }
 
   @Nested

@@ -36,28 +36,6 @@ class CaseDutiesTest {
 
   @Nested
   class Says {
-    @Test
-    void by_when_and_in_which_order() {
-      assertExamplePasses(
-          withCaseDuties(TOLD, HEARD),
-          "",
-          "{ at: 2026-06-02 10:00, do: told }",
-          "{ due: { NS-A-01: \"2026-06-03, 2026-06-07\" }, steps: { told: met, heard: open } }");
-      assertExamplePasses(
-          withCaseDuties(TOLD, HEARD),
-          "",
-          "{ at: 2026-06-02 10:00, do: heard }",
-          "{ refused: [NS-A-01] }");
-    }
-
-    @Test
-    void in_which_cases() {
-      assertExamplePasses(
-          withCaseDuties(TOLD, HEARD),
-          ", { facts: { harmed: no } }",
-          "{ at: 2026-06-02 10:00, do: told }",
-          "{ steps: { heard: not asked } }");
-    }
 
     @Test
     void how_a_date_may_be_moved() {

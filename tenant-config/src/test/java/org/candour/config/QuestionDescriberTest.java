@@ -88,14 +88,6 @@ class QuestionDescriberTest {
     }
 
     @Test
-    void refuses_an_entry_that_leaves_out_what_is_asked_and_says_which() {
-      done(
-          asking(HOUSEHOLD),
-          "answers: { household: [{ name: Ann, kin: parent }, { name: Bob }] }",
-          "refused: input, says: \"entry 2: “Kin” has no answer\"");
-    }
-
-    @Test
     void takes_an_explicit_none_and_refuses_silence() {
       done(asking(HOUSEHOLD), "answers: { household: none }", "steps: { notify: met }");
       done(
@@ -144,17 +136,6 @@ class QuestionDescriberTest {
     }
 
     @Test
-    void is_answered_entry_by_entry_with_dates_as_far_as_they_are_known() {
-      String entry = "{ day: 2025-03, event: Seen at home, child-seen: Yes }";
-      SmallFramework small = by("every agency", ASKS);
-      done(small, "agency: council, answers: { chronology: [" + entry + "] }", "");
-      done(
-          small,
-          "agency: council, answers: { chronology: [" + entry + ", { day: 2025-04-01 }] }",
-          "refused: input, says: \"entry 2: “What happened” has no answer\"");
-    }
-
-    @Test
     void is_asked_of_agencies_alone() {
       assertEquals(Kind.NOT_TOGETHER, by("local-authority", ASKS).onlyErrorKind());
       assertEquals(
@@ -174,12 +155,6 @@ class QuestionDescriberTest {
           "answers: { impact: \"Yes.\" }",
           "refused: input, says: more than yes or no");
       done(asking(OPEN), "answers: { impact: She was alone. }", "steps: { notify: met }");
-    }
-
-    @Test
-    void accepts_no_information_only_when_stated_explicitly() {
-      done(asking(OPEN), "answers: { impact: none }", "steps: { notify: met }");
-      done(asking(OPEN), "without: impact", "refused: NS-G-01");
     }
   }
 

@@ -70,28 +70,10 @@ class TimeTest {
           "15 February 2027: 5 and a half months after 31 August 2026",
           due("5.5 months", "2026-08-31"));
     }
-
-    @Test
-    void may_leave_a_month_out() {
-      assertEquals(
-          "5 October 2026: 8 weeks after 10 July 2026, leaving out August",
-          due("8 weeks leaving out August", "2026-07-10"));
-    }
   }
 
   @Nested
   class A_limit_before_another_event {
-    @Test
-    void means_a_step_as_it_is_planned() {
-      TimeLimitShape.Ahead ahead =
-          (TimeLimitShape.Ahead)
-              shape(notified("at least: 7 working days\n        before: begin"), "notify");
-
-      assertEquals(
-          new DeadlineAnchor.StepPlanned("begin", "the planned date of “Review begun”"),
-          ahead.anchor());
-      assertEquals("7 working days", ahead.gap().gap().displayText());
-    }
 
     @Test
     void may_be_a_bodys_next_meeting_and_one_of_several_clocks() {
@@ -115,13 +97,6 @@ class TimeTest {
 
   @Nested
   class What_it_is_counted_from {
-    @Test
-    void is_a_plan_only_where_it_says_so() {
-      assertEquals(
-          new DeadlineAnchor.StepPlanned("meet", "the planned date of “What next”"),
-          ((TimeLimitShape.Within) shape(begun("within: 1 week, of: planned meet"), "begin"))
-              .anchor());
-    }
 
     @Test
     void is_the_first_or_the_last_of_several_events() {

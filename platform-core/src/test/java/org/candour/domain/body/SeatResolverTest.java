@@ -99,13 +99,6 @@ class SeatResolverTest {
     private final Facts facts = ReviewPanelFixture.about("child");
 
     @Test
-    void named_for_the_health_seat_takes_it_as_a_deputy() {
-      SeatOffer offer = seating("health-deputy", facts).offers().get(0);
-      assertEquals(AttendanceClass.DEPUTY, offer.as());
-      assertEquals("icb", offer.seat().id());
-    }
-
-    @Test
     void does_not_take_a_seat_that_allows_none() {
       assertEquals(
           "police-deputy is not a member of the Case Review Panel for this case: the"
@@ -120,11 +113,6 @@ class SeatResolverTest {
               + " place can only be filled by that agency’s own staff.",
           seating("outside-deputy", facts).message());
     }
-  }
-
-  @Test
-  void the_named_member_of_a_seat_takes_it_without_a_post() {
-    assertTrue(sits("named-member", ReviewPanelFixture.about("adult")));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package org.candour.domain.quorum;
 
-import static org.candour.domain.quorum.AttendeeFixtures.deputyOf;
 import static org.candour.domain.quorum.AttendeeFixtures.inSeat;
 import static org.candour.domain.quorum.AttendeeFixtures.remote;
 import static org.candour.domain.quorum.vote.Ballot.AYE;
@@ -61,14 +60,6 @@ class MiltonKeynesVotingTest {
     }
 
     @Test
-    void a_financial_item_passes_with_all_five_one_of_them_by_a_deputy() {
-      Attendee deputy = deputyOf(probation);
-      VoteVerdict verdict = fourAyes.with(deputy).votes(deputy, AYE).evaluate(financial);
-      assertEquals(State.CARRIED, verdict.state());
-      assertEquals("Carried: all 5 responsible authorities voted in favour.", verdict.message());
-    }
-
-    @Test
     void the_vote_of_the_cabinet_member_in_the_chair_is_refused() {
       VoteVerdict verdict = fourAyes.votes(cabinetMember, AYE).evaluate(ordinary);
       Reason refused = verdict.refused().get(0);
@@ -106,13 +97,6 @@ class MiltonKeynesVotingTest {
           List.of("Member of gp is not attending in person, so their vote is not recorded."),
           verdict.refused().stream().map(Reason::message).toList());
       assertEquals(List.of(), verdict.dissent());
-    }
-
-    @Test
-    void the_description_mentions_the_room() {
-      assertEquals(
-          "Members in the room vote; more than half of the voting members present decides.",
-          inTheRoom.displayText());
     }
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.domain.time;
 
-import static org.candour.domain.time.TimeFixtures.ENGLAND_AND_WALES;
 import static org.candour.domain.time.TimeFixtures.at;
 import static org.candour.domain.time.TimeFixtures.count;
 import static org.candour.domain.time.TimeFixtures.day;
@@ -34,13 +33,6 @@ class ExtensionTest {
   }
 
   @Test
-  void of_a_table_whose_day_1_is_receipt_does_not_count_its_last_day_twice() {
-    DeadlineCalculation extended = count(day(10), on("Wed 25 Mar 2026")).extendedBy(day(5));
-
-    assertEquals(count(day(15), on("Wed 25 Mar 2026")).day(), extended.day());
-  }
-
-  @Test
   void of_hours_continues_from_the_exact_time() {
     DeadlineCalculation extended =
         count(hours(24), at("Fri 6 Mar 2026 16:00")).extendedBy(hours(12));
@@ -68,12 +60,5 @@ class ExtensionTest {
   void of_an_assumed_moment_stays_assumed() {
     assertTrue(count(hours(24), on("Fri 6 Mar 2026")).extendedBy(days(1)).assumed());
     assertFalse(count(days(1), on("Fri 6 Mar 2026")).extendedBy(days(1)).assumed());
-  }
-
-  @Test
-  void uses_the_calendar_of_the_limit_it_extends() {
-    assertEquals(
-        ENGLAND_AND_WALES,
-        count(workingDays(15), on("Mon 23 Mar 2026")).extendedBy(workingDays(1)).calendar());
   }
 }

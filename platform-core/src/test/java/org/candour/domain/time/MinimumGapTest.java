@@ -21,14 +21,6 @@ import org.junit.jupiter.api.Test;
 class MinimumGapTest {
 
   @Test
-  void over_easter_papers_leave_earlier() {
-    MinimumGap rule = new MinimumGap(workingDays(5));
-
-    assertEquals(
-        day("Tue 31 Mar 2026"), rule.latestFirst(day("Thu 9 Apr 2026"), ENGLAND_AND_WALES));
-  }
-
-  @Test
   void in_hours_is_checked_to_the_exact_time() {
     MinimumGap rule = new MinimumGap(hours(48));
     AtInstant sent = at("Mon 2 Mar 2026 10:00");

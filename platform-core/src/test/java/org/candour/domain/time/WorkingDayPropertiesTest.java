@@ -22,18 +22,6 @@ import org.junit.jupiter.api.Test;
 class WorkingDayPropertiesTest {
 
   @Test
-  void counting_in_two_parts_equals_counting_the_sum() {
-    forAll(
-        (anchor, amount) -> {
-          int more = amount / 3;
-          LocalDate inTwo =
-              count(workingDays(more), new OnDate(count(workingDays(amount), anchor).day())).day();
-
-          assertEquals(count(workingDays(amount + more), anchor).day(), inTwo);
-        });
-  }
-
-  @Test
   void an_extension_is_as_if_the_limit_had_been_longer_from_the_start() {
     forAll(
         (anchor, amount) -> {

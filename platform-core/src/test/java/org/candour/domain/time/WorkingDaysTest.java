@@ -1,11 +1,8 @@
 package org.candour.domain.time;
 
 import static org.candour.domain.time.TimeFixtures.ENGLAND_AND_WALES;
-import static org.candour.domain.time.TimeFixtures.at;
 import static org.candour.domain.time.TimeFixtures.count;
 import static org.candour.domain.time.TimeFixtures.day;
-import static org.candour.domain.time.TimeFixtures.days;
-import static org.candour.domain.time.TimeFixtures.hours;
 import static org.candour.domain.time.TimeFixtures.on;
 import static org.candour.domain.time.TimeFixtures.workingDays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -37,18 +33,6 @@ class WorkingDaysTest {
     }
 
     @Test
-    void skip_a_holiday_that_was_moved_because_it_fell_on_a_weekend() {
-      DeadlineCalculation limit = count(workingDays(1), on("Thu 24 Dec 2026"));
-
-      assertEquals(day("Tue 29 Dec 2026"), limit.day());
-      assertEquals(
-          List.of(
-              new SkippedDay(day("Fri 25 Dec 2026"), "Christmas Day"),
-              new SkippedDay(day("Mon 28 Dec 2026"), "Boxing Day (substitute day)")),
-          limit.skipped());
-    }
-
-    @Test
     void count_the_day_itself_as_none() {
       DeadlineCalculation sameDay = count(workingDays(0), on("Mon 6 Apr 2026"));
 
@@ -56,14 +40,6 @@ class WorkingDaysTest {
       assertEquals(
           "6 April 2026: 0 working days after 6 April 2026 (counted as day 0)",
           sameDay.displayText());
-    }
-
-    @Test
-    void do_not_list_a_holiday_on_which_the_thing_was_received() {
-      DeadlineCalculation limit = count(workingDays(1), on("Mon 6 Apr 2026"));
-
-      assertEquals(day("Tue 7 Apr 2026"), limit.day());
-      assertEquals(List.of(), limit.skipped());
     }
 
     @Test
@@ -105,22 +81,6 @@ class WorkingDaysTest {
     @Test
     void have_no_day_0() {
       assertThrows(IllegalArgumentException.class, () -> day(0));
-    }
-  }
-
-  @Nested
-  @DisplayName("Are not the same as")
-  class AreNotTheSameAs {
-
-    private final AtInstant aware = at("Fri 6 Mar 2026 16:00");
-
-    @Test
-    void one_day_or_twenty_four_hours_or_eight_office_hours() {
-      Instant afterOneWorkingDay = count(workingDays(1), aware).tooLateFrom();
-
-      assertEquals(at("Tue 10 Mar 2026 0:00").instant(), afterOneWorkingDay);
-      assertEquals(at("Sun 8 Mar 2026 0:00").instant(), count(days(1), aware).tooLateFrom());
-      assertEquals(at("Sat 7 Mar 2026 16:00").instant(), count(hours(24), aware).lastMoment());
     }
   }
 

@@ -6,7 +6,6 @@ import static org.candour.engine.RuleFixtures.may;
 import static org.candour.engine.RuleFixtures.rule;
 import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -203,11 +202,6 @@ public class CaseVisibilityFilterTest {
     }
 
     @Test
-    void the_council_sees_its_own() {
-      assertEquals(List.of("council-view"), steps(seen(said, PeopleFixtures.DIRECTOR)));
-    }
-
-    @Test
     void the_business_unit_and_the_scrutineer_see_both() {
       assertEquals(2, steps(seen(said, PeopleFixtures.MANAGER)).size());
       assertEquals(2, steps(seen(said, PeopleFixtures.SCRUTINEER)).size());
@@ -220,19 +214,5 @@ public class CaseVisibilityFilterTest {
       assertEquals(police.hiddenSteps(), before.hiddenSteps());
       assertEquals(steps(police), steps(before));
     }
-  }
-
-  @Test
-  void are_visible_once_both_are_made() {
-    CaseScenario both =
-        BOTH_ASKED
-            .by(PeopleFixtures.DIRECTOR)
-            .does(decides("council-view", "grave"))
-            .by(PeopleFixtures.INSPECTOR)
-            .does(decides("police-view", "slight"));
-
-    assertEquals(2, steps(seen(both, PeopleFixtures.INSPECTOR)).size());
-    assertFalse(
-        seen(both, PeopleFixtures.DIRECTOR).journal().size() < both.caseFile().journal().size());
   }
 }

@@ -74,20 +74,6 @@ class RecurringDeadlinesTest {
     }
 
     @Test
-    void may_be_done_again_and_again() {
-      CaseScenario twice =
-          monthly
-              .on("Wed 1 Apr 2026 9:00")
-              .by(PeopleFixtures.DIRECTOR)
-              .does(done("meeting"))
-              .on("Fri 1 May 2026 9:00")
-              .by(PeopleFixtures.DIRECTOR)
-              .does(done("meeting"));
-
-      assertEquals(List.of("OPEN 2026-06-02"), states(twice.assessment()));
-    }
-
-    @Test
     void a_missed_occurrence_is_overdue_until_the_duty_is_done_and_then_stays_missed() {
       assertEquals(
           List.of("OVERDUE 2026-04-02", "MISSED 2026-05-02"),

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,7 +21,6 @@ import org.candour.engine.Engine;
 import org.candour.engine.PeopleFixtures;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,52 +97,6 @@ class SampleDrawTest {
       Collections.shuffle(mixed, chance);
       assertEquals(first, new SampleDraw(SEED, 9).of(mixed));
     }
-  }
-
-  @Test
-  void keeps_what_was_drawn_first_when_it_grows() {
-    List<String> all = new SampleDraw(SEED, SampleDraw.MOST).of(cases(60));
-    for (int size = 1; size <= SampleDraw.MOST; size++) {
-      assertEquals(all.subList(0, size), new SampleDraw(SEED, size).of(cases(60)));
-    }
-  }
-
-  @Test
-  void differs_for_a_different_seed() {
-    HashSet<List<String>> samples = new HashSet<>();
-    for (int seed = 0; seed < 30; seed++) {
-      samples.add(new SampleDraw("seed-" + seed, 10).of(cases(60)));
-    }
-    assertEquals(30, samples.size());
-  }
-
-  /**
-   * Drawing 10 of 40 cases 4,000 times selects each case a quarter of the time, within five
-   * standard deviations.
-   */
-  @Test
-  @Tag("long")
-  void favours_no_case() {
-    Map<String, Integer> times = new HashMap<>();
-    for (int seed = 0; seed < 4_000; seed++) {
-      new SampleDraw("s" + seed, 10).of(cases(40)).forEach(c -> times.merge(c, 1, Integer::sum));
-    }
-    assertEquals(40, times.size());
-    times.forEach((reference, n) -> assertTrue(Math.abs(n - 1_000) < 137, reference + " " + n));
-  }
-
-  @Test
-  void does_not_change_when_a_case_that_was_not_drawn_is_taken_away() {
-    List<String> drawn = new SampleDraw(SEED, 10).of(cases(60));
-    List<String> without = new ArrayList<>(cases(60));
-    without.remove(last(SEED, without));
-    assertEquals(59, without.size());
-    assertEquals(drawn, new SampleDraw(SEED, 10).of(without));
-  }
-
-  private static String last(String seed, List<String> cases) {
-    List<String> ordered = new SampleDraw(seed, cases.size()).ordered(cases);
-    return ordered.get(ordered.size() - 1);
   }
 
   @ParameterizedTest

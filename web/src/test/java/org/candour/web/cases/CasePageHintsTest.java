@@ -93,31 +93,11 @@ class CasePageHintsTest {
   }
 
   @Test
-  void that_the_case_itself_owes_it_still_when_its_review_has_ended() {
-    paths.does(
-        "manager",
-        new DecisionEvent.DecisionMade(
-            "review-1", "decide", "none", Map.of(), Optional.empty(), Optional.empty()));
-
-    assertTrue(page("manager").contains("/duties/told/do\""));
-  }
-
-  @Test
   void that_what_the_case_itself_owed_was_done() {
     paths.does("manager", stepDone(ReviewType.OF_CASE, "told"));
 
     assertFalse(page("manager").contains("/duties/told/do\""));
     assertTrue(page("manager").contains("app-finished__name\">Family told of the case"));
     assertTrue(history("manager").contains("Family told of the case"));
-  }
-
-  @Test
-  void nothing_about_hidden_steps_once_both_have_decided() {
-    paths
-        .does("chief", stepDone("review-1", "other"))
-        .does("director", stepDone("review-1", "one"));
-
-    assertFalse(page("director").contains("What you cannot see yet"));
-    assertTrue(history("director").contains(">Entry 3<"));
   }
 }

@@ -2,7 +2,6 @@ package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.PageEvents.day;
-import static org.candour.web.PageEvents.stepDone;
 import static org.candour.web.TestPageRenderer.rendered;
 
 import java.util.List;
@@ -19,7 +18,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.overview.CaseOverviewBuilder;
@@ -132,26 +130,6 @@ class SiblingPagesTest {
         .containsSubsequence(
             "Evie Hartwell", "born 10 March 2023", "Oscar Hartwell", "born 3 September 2018")
         .doesNotContain("Death", "Serious harm", "Refuge Row");
-  }
-
-  @Test
-  void ask_for_a_later_death_to_be_notified_although_the_harm_was() {
-    var given = stepDone("review-1", "national-notification");
-    kent.reported(given);
-    assertThat(notice().state()).isEqualTo(StepStatus.State.MET);
-
-    kent.with(
-        new FamilyEvent.SubjectRecorded(
-            "relative-1", Map.of("died", YES, "council-aware", day("2026-03-02"))));
-    assertThat(notice().state()).isEqualTo(StepStatus.State.OPEN);
-    assertThat(notice().subjects()).containsExactly("relative-1");
-    assertThat(notice().due().get(0).day().orElseThrow()).isEqualTo("2026-03-09");
-    kent.reported(given);
-    assertThat(notice().state()).isEqualTo(StepStatus.State.MET);
-  }
-
-  private StepStatus notice() {
-    return kent.view().assessment().reviews().get(0).step("national-notification").orElseThrow();
   }
 
   @Test

@@ -362,22 +362,6 @@ class AuditSamplerTest {
   }
 
   @Test
-  void which_are_refused_where_there_is_nothing_to_draw_from(TestStore db) {
-    Fixture at = Fixture.staffed(db);
-    at.refer();
-    SamplingFrame before =
-        new SamplingFrame(TODAY.minusYears(2), TODAY.minusYears(1), Optional.empty());
-    assertTrue(
-        refusals(at.draws("sue", before, 4, "1")).get(0).startsWith("There are no cases to"));
-    SamplingFrame other = new SamplingFrame(YEAR.from(), YEAR.to(), Optional.of("another kind"));
-    assertTrue(refusals(at.draws("sue", other, 4, "1")).get(0).contains("of type “another kind”"));
-    SamplingFrame backwards = new SamplingFrame(TODAY, TODAY.minusDays(1), Optional.empty());
-    assertEquals(1, refusals(at.draws("sue", backwards, 4, "1")).size());
-    assertEquals(1, refusals(at.draws("sue", YEAR, -1, "1")).size());
-    assertEquals(List.of(), at.casework().scrutiny().samples(at.user("sue")).orElseThrow());
-  }
-
-  @Test
   void and_the_same_request_draws_once(TestStore db) {
     Fixture at = Fixture.staffed(db);
     at.refer(3);

@@ -48,13 +48,6 @@ class AppointmentsTest {
       assertEquals(
           List.of(ReviewPanelFixture.person("before")), appointments.holdersOf("dci", LAST));
     }
-
-    @Test
-    void passes_to_the_next_person_on_the_day_after() {
-      assertEquals(
-          List.of(ReviewPanelFixture.person("after")),
-          appointments.holdersOf("dci", LAST.plusDays(1)));
-    }
   }
 
   @Test

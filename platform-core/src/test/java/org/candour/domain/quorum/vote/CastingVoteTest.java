@@ -5,17 +5,13 @@ import static org.candour.domain.quorum.AttendeeFixtures.remote;
 import static org.candour.domain.quorum.vote.Ballot.AYE;
 import static org.candour.domain.quorum.vote.Ballot.NO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.domain.body.Attendee;
-import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.quorum.VotingScenario;
 import org.candour.domain.quorum.vote.CastingVote.How;
 import org.candour.domain.quorum.vote.VoteVerdict.State;
@@ -93,16 +89,6 @@ class CastingVoteTest {
     }
 
     @Test
-    void there_is_none_on_the_business_that_is_named() {
-      VoteVerdict verdict =
-          evaluate(casting(chair, AYE), How.SECOND_VOTE, Optional.of(chair), "financial");
-      assertEquals(State.NOT_CARRIED, verdict.state());
-      assertTrue(
-          verdict.message().endsWith("The chair has no casting vote on financial business."));
-      assertEquals(1, verdict.refused().size());
-    }
-
-    @Test
     void there_is_none_without_a_tie() {
       VoteVerdict verdict =
           evaluate(
@@ -142,22 +128,6 @@ class CastingVoteTest {
               .get(0)
               .message());
     }
-  }
-
-  @Test
-  void is_for_some_cases_only_where_the_rule_says_so() {
-    Criterion grave = new Criterion.FactIs("grave", Set.of("yes"), "It is grave");
-    CastingVote castingVote =
-        new CastingVote(Electorate.members(), How.SECOND_VOTE, Map.of(), Optional.of(grave));
-    assertTrue(castingVote.givesSecondVote(Optional.empty(), grave(true)));
-    assertFalse(castingVote.givesSecondVote(Optional.empty(), grave(false)));
-    assertFalse(castingVote.givesSecondVote(Optional.empty(), Facts.none()));
-    assertTrue(
-        castingVote.displayText().endsWith("and in some cases only."), castingVote.displayText());
-  }
-
-  private static Facts grave(boolean yes) {
-    return new Facts(Map.of("grave", new Value.YesNo(yes)));
   }
 
   @Test

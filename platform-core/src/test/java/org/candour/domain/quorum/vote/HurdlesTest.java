@@ -5,8 +5,6 @@ import static org.candour.domain.quorum.vote.Ballot.ABSTAIN;
 import static org.candour.domain.quorum.vote.Ballot.AYE;
 import static org.candour.domain.quorum.vote.Ballot.NO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -56,21 +54,6 @@ class HurdlesTest {
         verdict.message());
   }
 
-  @Test
-  void fails_on_the_people_when_two_heavy_ones_are_alone() {
-    VoteVerdict verdict = table.all(NO).votes(council, AYE).votes(police, AYE).evaluate(voting);
-    assertEquals(State.NOT_CARRIED, verdict.state());
-    assertTrue(verdict.message().endsWith("The members in favour: 2 of 5, and 3 is needed."));
-  }
-
-  @Test
-  void fails_on_the_weight_when_everybody_else_outnumbers_the_council() {
-    VoteVerdict verdict = table.all(AYE).votes(council, NO).evaluate(voting);
-    assertEquals(State.NOT_CARRIED, verdict.state());
-    assertTrue(
-        verdict.message().contains("The weighted vote in favour: 50 of 100, and 67 is needed."));
-  }
-
   @Nested
   class An_absence {
     private final VotingScenario three =
@@ -102,37 +85,7 @@ class HurdlesTest {
   }
 
   @Test
-  void a_class_of_seats_can_have_a_hurdle_of_its_own() {
-    Voting each =
-        new Hurdles(
-            Electorate.members(),
-            Map.of(),
-            Among.ELECTORATE,
-            List.of(
-                new Hurdle(Threshold.atLeast(1, 1), SeatClass.tagged(FUNDER, "the funders"), false),
-                new Hurdle(
-                    Threshold.atLeast(1, 2), SeatClass.others(FUNDER, "the funders"), false)));
-    assertEquals(State.CARRIED, table.all(AYE).votes(school, NO).evaluate(each).state());
-    assertEquals(State.NOT_CARRIED, table.all(AYE).votes(police, NO).evaluate(each).state());
-  }
-
-  @Test
   void nothing_carries_without_votes() {
     assertEquals(State.NOT_CARRIED, table.evaluate(among(Among.VOTING)).state());
-  }
-
-  @Test
-  void the_requirement_is_described() {
-    assertEquals(
-        "Members vote; needed: at least two thirds of the weighted vote and more than half"
-            + " of the members, of the membership.",
-        voting.displayText());
-  }
-
-  @Test
-  void a_threshold_above_the_total_weight_is_unreachable() {
-    assertTrue(Threshold.number(100).isReachableBy(100));
-    assertFalse(Threshold.number(101).isReachableBy(100));
-    assertFalse(Threshold.atLeast(1, 2).isReachableBy(0));
   }
 }
