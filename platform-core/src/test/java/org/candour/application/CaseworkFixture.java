@@ -31,7 +31,12 @@ public interface CaseworkFixture {
   }
 
   default Outcome<CaseView> attempt(String person, String reference, CaseCommand command) {
-    return casework().cases().execute(user(person), reference, command, CommandOptions.now());
+    return attempt(person, reference, command, CommandOptions.now());
+  }
+
+  default Outcome<CaseView> attempt(
+      String person, String reference, CaseCommand command, CommandOptions options) {
+    return casework().cases().execute(user(person), reference, command, options);
   }
 
   default CaseView onCase(String person, String reference, CaseCommand command) {

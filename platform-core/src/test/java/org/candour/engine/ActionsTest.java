@@ -6,11 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
@@ -19,17 +17,13 @@ import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent.CasePassedOn;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.AtInstant;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.State;
 import org.candour.engine.validation.Authority;
-import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.DisplayName;
@@ -39,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class ActionsTest {
   private final CaseScenario referred = CaseScenario.referred().on("Tue 3 Mar 2026 9:00");
   private final CaseScenario agreed =
-      referred.by(PeopleFixtures.MANAGER).does(recommends(), acts("icb", Optional.empty()));
+      referred.by(PeopleFixtures.MANAGER).does(recommends(), acts());
 
   private static JournalEvent recommends() {
     return new Recommended(
@@ -49,16 +43,9 @@ class ActionsTest {
         Map.of(Recommended.TEXT, new Value.Text("Train the night staff.")));
   }
 
-  private static JournalEvent acts(String agency, Optional<PersonId> person) {
-    return new ActionAgreed(
-        "action-1",
-        "r1",
-        Optional.empty(),
-        Optional.of("recommendation-1"),
-        agency,
-        person,
-        day("Tue 31 Mar 2026"),
-        Map.of(ActionAgreed.TEXT, new Value.Text("Run two courses.")));
+  private static JournalEvent acts() {
+    return CaseScenario.action(
+        "action-1", Optional.of("recommendation-1"), "icb", "Run two courses.");
   }
 
   private static JournalEvent reports(Progress progress, String text) {
@@ -223,19 +210,8 @@ class ActionsTest {
         overdue.by(PeopleFixtures.MANAGER).isRefused(withdrawal),
         "You cannot withdraw an action that is overdue or was closed without being completed.");
 
-    Instant now = overdue.assessment().about();
-    Proposal ofReleasedClient =
-        new Proposal(
-            List.of(withdrawal),
-            new AtInstant(now),
-            now,
-            new Actor(PeopleFixtures.MANAGER, "manager"),
-            EntryBasis.ACT,
-            Optional.empty(),
-            Strictness.STRICT,
-            false);
     Ruling.Admitted flagged =
-        (Ruling.Admitted) Engine.validate(overdue.caseFile(), ofReleasedClient);
+        (Ruling.Admitted) overdue.by(PeopleFixtures.MANAGER).ask(Strictness.STRICT, withdrawal);
     assertEquals(
         List.of(EntryFlag.Kind.GAP),
         flagged.entries().get(0).verdict().marks().stream().map(EntryFlag::kind).toList());

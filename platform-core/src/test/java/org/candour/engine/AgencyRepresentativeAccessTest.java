@@ -1,7 +1,6 @@
 package org.candour.engine;
 
 import static org.candour.engine.CaseScenario.assertMessages;
-import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -41,8 +40,7 @@ class AgencyRepresentativeAccessTest {
       ASKED.by(PeopleFixtures.MANAGER).does(contact(PeopleFixtures.CLERK, "icb"));
 
   private static Appointment works(PersonId person, String agency) {
-    return new Appointment(
-        person, agency, new WorksFor(agency), day("Mon 1 Jan 2024"), Optional.empty());
+    return PeopleFixtures.appointment(person, agency, new WorksFor(agency));
   }
 
   private static TakesPart contact(PersonId person, String agency) {
@@ -109,7 +107,9 @@ class AgencyRepresentativeAccessTest {
   @Test
   void or_the_holder_of_the_contact_post_in_the_policy() {
     CaseScenario kept = CaseScenario.referredUnder(WITH_CONTACTS).asked();
-    CaseScenario staffed = kept.appointing(works(AIDE, "icb"), holds(AIDE, "icb", "contact"));
+    CaseScenario staffed =
+        kept.appointing(
+            works(AIDE, "icb"), PeopleFixtures.appointment(AIDE, "icb", new HoldsPost("contact")));
     assertTrue(hasAccess(staffed, AIDE));
     assertFalse(hasAccess(staffed, PeopleFixtures.CLERK));
     assertEquals(
@@ -122,11 +122,6 @@ class AgencyRepresentativeAccessTest {
         hasAccess(
             staffed.by(AIDE).does(answers(PeopleFixtures.CLERK, "icb")), PeopleFixtures.CLERK),
         "whoever stands in names others");
-  }
-
-  private static Appointment holds(PersonId person, String agency, String post) {
-    return new Appointment(
-        person, agency, new HoldsPost(post), day("Mon 1 Jan 2024"), Optional.empty());
   }
 
   @Test
@@ -221,13 +216,6 @@ class AgencyRepresentativeAccessTest {
             Eligibility.unrestricted(),
             Optional.empty(),
             false));
-    return new Framework(
-        f.edition(),
-        f.dayCounting(),
-        f.glossary(),
-        new Framework.Structure(f.agencies(), posts, f.bodies(), f.appointmentQuestions()),
-        f.procedures(),
-        f.rulebook(),
-        f.administration());
+    return RecordCopy.with(f, "structure.posts", posts);
   }
 }

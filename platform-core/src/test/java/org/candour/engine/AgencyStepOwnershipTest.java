@@ -6,7 +6,6 @@ import static org.candour.engine.PeopleFixtures.HEAD;
 import static org.candour.engine.PeopleFixtures.INSPECTOR;
 import static org.candour.engine.TestDates.day;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,32 +110,11 @@ class AgencyStepOwnershipTest {
   }
 
   private static ReviewType withBlindOpinion(String post) {
-    ReviewType plain = PathwayFixtures.rapidReview(10);
-    List<Step> steps = new ArrayList<>(plain.steps());
-    steps.add(
-        PathwayFixtures.duty(
-                "opinion",
-                "Give an opinion",
-                "NS-K-30",
-                new Owner.HolderOf(post, post),
-                StepGuard.none())
-            .step());
-    return new ReviewType(
-        plain.id(),
-        plain.name(),
-        plain.concept(),
-        plain.rule(),
-        plain.onlyWhen(),
-        plain.tests(),
-        plain.referral(),
-        steps,
-        List.of(),
-        Optional.empty(),
-        Map.of("opinion", Set.of("returns")),
-        Optional.empty(),
-        Map.of(),
-        Optional.empty(),
-        Optional.empty(),
-        List.of());
+    Owner owner = new Owner.HolderOf(post, post);
+    Step opinion =
+        PathwayFixtures.duty("opinion", "Give an opinion", "NS-K-30", owner, StepGuard.none())
+            .step();
+    return RecordCopy.with(
+        PathwayFixtures.adding(opinion), "blind", Map.of("opinion", Set.of("returns")));
   }
 }

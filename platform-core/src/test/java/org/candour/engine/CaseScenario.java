@@ -21,6 +21,7 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CorrectionEvent;
@@ -49,6 +50,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
+import org.candour.engine.validation.Strictness;
 
 /**
  * An immutable test builder for a case of the fictional partnership: it records events and exposes
@@ -115,6 +117,11 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
     return holding(Stream.concat(caseFile.appointments().all().stream(), Stream.of(more)));
   }
 
+  /** Returns the same case with these versions of the policy. */
+  CaseScenario under(FrameworkHistory frameworks) {
+    return new CaseScenario(RecordCopy.with(caseFile, "frameworks", frameworks), now, why);
+  }
+
   /** Returns the same case without a person's appointments. */
   CaseScenario without(PersonId person) {
     return holding(
@@ -122,13 +129,7 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
   }
 
   private CaseScenario holding(Stream<Appointment> all) {
-    CaseFile staffed =
-        new CaseFile(
-            caseFile.subject(),
-            caseFile.journal(),
-            caseFile.frameworks(),
-            caseFile.calendar(),
-            new Appointments(all.toList()));
+    CaseFile staffed = RecordCopy.with(caseFile, "appointments", new Appointments(all.toList()));
     return new CaseScenario(staffed, now, why);
   }
 
@@ -212,10 +213,20 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
       return refused(ask(EntryBasis.REPORT, happened, events));
     }
 
+    /** Acts as a client of an API version that is checked this strictly. */
+    Ruling ask(Strictness strictness, JournalEvent event) {
+      return Engine.validate(
+          caseFile,
+          RecordCopy.with(proposal(EntryBasis.ACT, now, event), "strictness", strictness));
+    }
+
     public Ruling ask(EntryBasis basis, EventTime happened, JournalEvent... events) {
+      return Engine.validate(caseFile, proposal(basis, happened, events));
+    }
+
+    Proposal proposal(EntryBasis basis, EventTime happened, JournalEvent... events) {
       Actor actor = new Actor(person, "as appointed");
-      Proposal proposal = new Proposal(List.of(events), happened, now.instant(), actor, basis, why);
-      return Engine.validate(caseFile, proposal);
+      return new Proposal(List.of(events), happened, now.instant(), actor, basis, why);
     }
   }
 
@@ -406,18 +417,7 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
 
   /** Copies the sitting with this person in the chair. */
   static Sitting chairedBy(PersonId person, Sitting s) {
-    return new Sitting(
-        s.body(),
-        s.meeting(),
-        s.item(),
-        s.place(),
-        s.hash(),
-        Optional.of(person),
-        s.present(),
-        s.votes(),
-        s.withdrawn(),
-        Map.of(),
-        Set.of());
+    return RecordCopy.with(s, "chair", Optional.of(person));
   }
 
   static Sitting sitting(String body, List<Attendee> present, Ballot ballot) {
@@ -457,5 +457,25 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
         Optional.of(agency),
         Optional.of("return"),
         Map.of("what-is-known", new Value.Text("Seen twice.")));
+  }
+
+  static JournalEvent challenge() {
+    return new ScrutinyEvent.ScrutinyNoted(
+        ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
+        Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("Why?")));
+  }
+
+  /** Agrees an action that is due on 31 March 2026. */
+  public static JournalEvent action(
+      String id, Optional<String> recommendation, String agency, String text) {
+    return new ActionPlanEvent.ActionAgreed(
+        id,
+        "r1",
+        Optional.empty(),
+        recommendation,
+        agency,
+        Optional.empty(),
+        TestDates.day("Tue 31 Mar 2026"),
+        Map.of(ActionPlanEvent.ActionAgreed.TEXT, new Value.Text(text)));
   }
 }

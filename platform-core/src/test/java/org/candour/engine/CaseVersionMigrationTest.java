@@ -12,19 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.dryrun.CaseDifference;
@@ -73,14 +68,10 @@ class CaseVersionMigrationTest {
       CaseScenario later = moved.on("Wed 10 Jun 2026 9:00");
       CaseScenario before =
           later.by(PeopleFixtures.MANAGER).reports(on("Mon 1 Jun 2026"), returns("council"));
-      assertEquals(1, last(before).metadata().framework());
+      assertEquals(1, before.last().metadata().framework());
       CaseScenario after =
           later.by(PeopleFixtures.MANAGER).reports(on("Tue 9 Jun 2026"), returns("council"));
-      assertEquals(2, last(after).metadata().framework());
-    }
-
-    private JournalEntry last(CaseScenario caseScenario) {
-      return caseScenario.caseFile().journal().get(caseScenario.caseFile().journal().size() - 1);
+      assertEquals(2, after.last().metadata().framework());
     }
   }
 
@@ -91,14 +82,7 @@ class CaseVersionMigrationTest {
       Framework second = Northshire.version(2, LocalDate.of(2026, 6, 2), type);
       FrameworkHistory history =
           new FrameworkHistory(List.of(file.frameworks().version(1).orElseThrow(), second));
-      return new CaseScenario(
-              new CaseFile(
-                  file.subject(), file.journal(), history, file.calendar(), file.appointments()),
-              earlier.now(),
-              Optional.empty())
-          .on(day)
-          .by(PeopleFixtures.MANAGER)
-          .does(SECOND);
+      return earlier.under(history).on(day).by(PeopleFixtures.MANAGER).does(SECOND);
     }
 
     private List<String> verdicts(CaseScenario scenario) {
@@ -131,20 +115,9 @@ class CaseVersionMigrationTest {
     void so_a_new_step_waits_from_the_move_and_is_not_in_the_type_of_an_earlier_day() {
       ReviewType type = PathwayFixtures.rapidReview(10);
       Step added =
-          new Step.Decision(
-              "added",
-              "Added",
-              type.rule(),
-              StepGuard.none(),
-              List.of(),
-              PathwayFixtures.PANEL,
-              List.of(),
-              List.of(DecisionFixtures.option("yes")),
-              Optional.empty(),
-              false);
-      List<Step> steps = Stream.concat(type.steps().stream(), Stream.of(added)).toList();
-      CaseScenario after =
-          movedOn("Tue 9 Jun 2026 11:00", PathwayFixtures.with(type, steps), story);
+          DecisionFixtures.decision("added", "Added", type.rule(), PathwayFixtures.PANEL, "yes");
+
+      CaseScenario after = movedOn("Tue 9 Jun 2026 11:00", PathwayFixtures.adding(added), story);
 
       assertEquals(
           LocalDate.of(2026, 6, 9), after.assessment().reviews().get(0).waitingSince(added, ""));
@@ -179,14 +152,7 @@ class CaseVersionMigrationTest {
                   .filter(step -> !type.from("notice").contains(step.id()))
                   .toList());
       CaseScenario given =
-          late.by(PeopleFixtures.DIRECTOR)
-              .does(
-                  new ProgressEvent.StepDone(
-                      "r1",
-                      "notice",
-                      Optional.empty(),
-                      Optional.empty(),
-                      Map.of("checked", new Value.YesNo(true))));
+          late.by(PeopleFixtures.DIRECTOR).does(CaseScenario.notified(CaseScenario.yes()));
       CaseScenario after = movedOn("Fri 5 Jun 2026 10:00", shorter, given);
 
       assertEquals(

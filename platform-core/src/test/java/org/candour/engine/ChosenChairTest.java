@@ -6,6 +6,7 @@ import static org.candour.engine.CaseScenario.fullPanel;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.candour.domain.body.ChairTurn;
 import org.candour.domain.journal.EntryFlag;
@@ -33,18 +34,7 @@ class ChosenChairTest {
                     .filter(a -> !a.person().equals(PeopleFixtures.DIRECTOR))
                     .toList(),
                 Ballot.AYE));
-    return new Sitting(
-        all.body(),
-        all.meeting(),
-        all.item(),
-        all.place(),
-        all.hash(),
-        all.chair(),
-        all.present(),
-        all.votes(),
-        aside.size(),
-        all.filled(),
-        aside);
+    return RecordCopy.with(all, Map.of("withdrawn", aside.size(), "aside", aside));
   }
 
   private List<String> notes(Sitting sitting) {

@@ -5,6 +5,7 @@ import static org.candour.engine.TestDates.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Step;
@@ -27,17 +28,13 @@ class CircularAndMinimalStepsTest {
     DeadlineAnchor challenge = new DeadlineAnchor.StepMet("scrutiny", "the scrutineer answered");
     Step.Decision decides = (Step.Decision) step("what-next");
     Step.Decision answering =
-        new Step.Decision(
-            decides.id(),
-            decides.name(),
-            decides.rule(),
-            StepGuard.none(),
-            List.of(PathwayFixtures.within("NS-H-30", PathwayFixtures.elapsed(1), challenge)),
-            decides.owner(),
-            decides.questions(),
-            decides.options(),
-            decides.escalationPath(),
-            false);
+        RecordCopy.with(
+            decides,
+            Map.of(
+                "guard",
+                StepGuard.none(),
+                "limits",
+                List.of(PathwayFixtures.within("NS-H-30", PathwayFixtures.elapsed(1), challenge))));
     CaseScenario decided =
         CaseScenario.referredWith(answering, step("scrutiny"))
             .on("Wed 11 Mar 2026 14:00")

@@ -158,14 +158,7 @@ class CorrectionTest {
   @Nested
   class Of_a_scrutineers_note {
     private final CaseScenario noted =
-        story
-            .by(PeopleFixtures.SCRUTINEER)
-            .does(
-                new ScrutinyEvent.ScrutinyNoted(
-                    ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
-                    Map.of(
-                        ScrutinyEvent.ScrutinyNoted.TEXT,
-                        new Value.Text("Why was nobody asked?"))));
+        story.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.challenge());
     private static final Map<String, Value> ANSWER =
         Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("They are asked now."));
 

@@ -7,6 +7,7 @@ import static org.candour.engine.RuleFixtures.rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EndorsementOutcome;
@@ -146,5 +147,22 @@ public final class DecisionFixtures {
   static EndorsementOutcome outcome(String id, String label, EndorsementOutcome.Effect effect) {
     return new EndorsementOutcome(
         id, label, effect, OutcomeEffect.none(), Set.of(), Optional.empty(), false, false);
+  }
+
+  /** A decision that waits for nothing, has no deadline and is not escalated. */
+  public static Step.Decision decision(
+      String id, String name, Rule rule, Owner owner, String... options) {
+    List<DecisionOption> all = Stream.of(options).map(DecisionFixtures::option).toList();
+    return new Step.Decision(
+        id,
+        name,
+        rule,
+        StepGuard.none(),
+        List.of(),
+        owner,
+        List.of(),
+        all,
+        Optional.empty(),
+        false);
   }
 }

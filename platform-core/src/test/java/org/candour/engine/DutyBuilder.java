@@ -24,10 +24,10 @@ public final class DutyBuilder {
   private List<TimeLimit> limits = List.of();
   private List<PathwayQuestion> questions = List.of();
   private List<Option> answers = List.of();
-  private List<Owner> recipients = List.of();
+
   private Optional<String> requests = Optional.empty();
   private Optional<MeetingTask> meetingTask = Optional.empty();
-  private boolean agreedFirst;
+
   private boolean byReferral;
 
   public DutyBuilder(String id, String name, Rule rule, Owner owner, StepGuard guard) {
@@ -38,30 +38,14 @@ public final class DutyBuilder {
     this.guard = guard;
   }
 
-  /** Starts from a copy of a duty, without any other work that completes it. */
-  private static DutyBuilder from(Step plain) {
-    Step.Obligation duty = (Step.Obligation) plain;
-    DutyBuilder copy =
-        new DutyBuilder(duty.id(), duty.name(), duty.rule(), duty.owner(), duty.guard());
-    copy.limits = duty.limits();
-    copy.questions = duty.questions();
-    copy.answers = duty.answers();
-    copy.recipients = duty.recipients();
-    return copy;
-  }
-
   /** Copies the step so that it notifies these recipients. */
   static Step notifying(Step plain, Owner... whom) {
-    DutyBuilder copy = from(plain);
-    copy.recipients = List.of(whom);
-    return copy.step();
+    return RecordCopy.with((Step.Obligation) plain, "recipients", List.of(whom));
   }
 
   /** Copies the step so that it needs prior approval from a manager of the agency. */
   static Step withManagerApproval(Step plain) {
-    DutyBuilder copy = from(plain);
-    copy.agreedFirst = true;
-    return copy.step();
+    return RecordCopy.with((Step.Obligation) plain, "responses.agreedFirst", true);
   }
 
   public DutyBuilder by(TimeLimit... all) {
@@ -104,8 +88,8 @@ public final class DutyBuilder {
         limits,
         owner,
         questions,
-        new Step.Obligation.Responses(answers, Set.of(), agreedFirst),
-        recipients,
+        new Step.Obligation.Responses(answers, Set.of(), false),
+        List.of(),
         new Step.Obligation.Completion(
             byReferral,
             Optional.empty(),

@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
@@ -18,8 +16,8 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -40,34 +38,24 @@ class ErasureTest {
                   Map<String, Value> answers = new HashMap<>(e.event().answers());
                   answers.computeIfPresent(
                       "abuse", (id, v) -> new Value.Personal("v1", "00ff", content));
-                  return new JournalEntry(
-                      e.subject(),
-                      e.sequence(),
-                      e.metadata(),
-                      e.event().withAnswers(answers),
-                      e.verdict());
+                  return e.withEvent(e.event().withAnswers(answers));
                 })
             .toList();
     return caseFile.withJournal(journal);
   }
 
-  private static String refused(PersonId by, EntryBasis basis, Value content, JournalEvent event) {
-    Proposal proposal =
-        new Proposal(
-            List.of(event),
-            TestDates.at("Tue 3 Mar 2026 9:00"),
-            TestDates.at("Tue 3 Mar 2026 9:00").instant(),
-            new Actor(by, "Business manager"),
-            basis,
-            Optional.empty());
-    Ruling ruling = Engine.validate(caseFile(content), proposal);
+  private static String refused(
+      PersonId by, EntryBasis basis, Value content, JournalEvent... events) {
+    AtInstant now = TestDates.at("Tue 3 Mar 2026 9:00");
+    Ruling ruling =
+        new CaseScenario(caseFile(content), now, Optional.empty()).by(by).ask(basis, now, events);
     return ruling instanceof Ruling.Refused no
         ? no.reasons().stream().map(Reason::message).collect(Collectors.joining("\n"))
         : "";
   }
 
-  private static String refused(JournalEvent event) {
-    return refused(PeopleFixtures.MANAGER, EntryBasis.ACT, new Value.YesNo(true), event);
+  private static String refused(JournalEvent... events) {
+    return refused(PeopleFixtures.MANAGER, EntryBasis.ACT, new Value.YesNo(true), events);
   }
 
   private static ValuesErased erasure(long sequence, String field, String value) {
@@ -133,22 +121,8 @@ class ErasureTest {
 
   @Test
   void and_no_withdrawal_brings_them_back() {
-    CaseFile caseFile = caseFile(new Value.YesNo(true));
-    Proposal erases =
-        new Proposal(
-            List.of(
-                erasure(FACTS, "abuse", "v1"),
-                new CorrectionEvent.Corrected(
-                    caseFile.journal().size() + 1L,
-                    CorrectionEvent.Corrected.WITHDRAWN,
-                    Map.of(CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)))),
-            TestDates.at("Tue 3 Mar 2026 9:00"),
-            TestDates.at("Tue 3 Mar 2026 9:00").instant(),
-            new Actor(PeopleFixtures.MANAGER, "Business manager"),
-            EntryBasis.ACT,
-            Optional.empty());
-    Ruling.Refused refused = (Ruling.Refused) Engine.validate(caseFile, erases);
     assertEquals(
-        "An erasure is permanent and cannot be withdrawn.", refused.reasons().get(0).message());
+        "An erasure is permanent and cannot be withdrawn.",
+        refused(erasure(FACTS, "abuse", "v1"), CaseScenario.withdraws(4)));
   }
 }

@@ -23,9 +23,9 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.EscalationLevelFixture;
 import org.candour.domain.pathway.EscalationPath;
@@ -146,12 +146,7 @@ class EscalationToBodyTest {
     @Test
     void by_no_agreement_of_its_members_before_a_challenge_is_answered() {
       JournalEvent agreed = DecisionEvent.Agreed.to(settles("review", Optional.empty()));
-      CaseScenario challenged =
-          up.by(PeopleFixtures.SCRUTINEER)
-              .does(
-                  new ScrutinyEvent.ScrutinyNoted(
-                      ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
-                      Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
+      CaseScenario challenged = up.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.challenge());
 
       assertMessages(
           challenged.by(PeopleFixtures.CHIEF).isRefused(agreed),
@@ -427,15 +422,9 @@ class EscalationToBodyTest {
 
   @Test
   void stays_settled_in_older_entries_that_have_no_meeting() {
-    CaseScenario before = up.by(PeopleFixtures.MANAGER).does(settles("review", quorate()));
-    List<org.candour.domain.journal.JournalEntry> older =
-        new ArrayList<>(before.caseFile().journal());
-    org.candour.domain.journal.JournalEntry last = older.remove(older.size() - 1);
-    older.add(
-        new org.candour.domain.journal.JournalEntry(
-            last.subject(), last.sequence(), last.metadata(), settles("review"), last.verdict()));
-    CaseFile caseFile = before.caseFile().withJournal(older);
-    CaseScenario story = new CaseScenario(caseFile, before.now(), Optional.empty());
+    JournalEntry settled = up.by(PeopleFixtures.MANAGER).does(settles("review", quorate())).last();
+    CaseFile older = up.caseFile().plus(settled.withEvent(settles("review")));
+    CaseScenario story = new CaseScenario(older, up.now(), Optional.empty());
 
     assertEquals(State.MET, story.step("what-next").state());
     assertEquals(List.of(), story.assessment().findings());

@@ -20,7 +20,6 @@ import org.candour.domain.journal.AccessEvent.AccessAsked;
 import org.candour.domain.journal.AccessEvent.AccessGiven;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
 import org.candour.domain.journal.AccessEvent.TakesPart;
-import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
@@ -86,15 +85,7 @@ class LeastDisclosureTest {
   }
 
   private static JournalEvent action(String id, String agency, String text) {
-    return new ActionAgreed(
-        id,
-        "r1",
-        Optional.empty(),
-        Optional.empty(),
-        agency,
-        Optional.empty(),
-        day("Tue 31 Mar 2026"),
-        text(ActionAgreed.TEXT, text));
+    return CaseScenario.action(id, Optional.empty(), agency, text);
   }
 
   private static VisibleCase view(CaseScenario story, PersonId person) {

@@ -11,13 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.StepStatus.State;
 import org.junit.jupiter.api.DisplayName;
@@ -94,12 +92,7 @@ class MeetingRecordConfirmationTest {
     @Test
     void is_confirmed_with_a_note_of_a_challenge_that_is_open() {
       CaseScenario challenged =
-          byANurse
-              .by(PeopleFixtures.SCRUTINEER)
-              .does(
-                  new ScrutinyEvent.ScrutinyNoted(
-                      ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
-                      Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
+          byANurse.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.challenge());
       CaseScenario confirmed = challenged.by(PeopleFixtures.MANAGER).does(says(Answer.CONFIRMED));
 
       assertTrue(

@@ -172,14 +172,7 @@ class MeetingRsvpTest {
             PeopleFixtures.CLERK, "icb", new HoldsPost("nurse"), since, Optional.empty()));
     MeetingScenario held = ahead.on("Wed 11 Mar 2026 14:00").with(PeopleFixtures.INSPECTOR);
     BodyFile file = held.bodyFile();
-    BodyFile shared =
-        new BodyFile(
-            file.body(),
-            file.journal(),
-            file.frameworks(),
-            file.calendar(),
-            new Appointments(all),
-            file.cases());
+    BodyFile shared = RecordCopy.with(file, "appointments", new Appointments(all));
 
     assertEquals(
         List.of(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE, PeopleFixtures.CLERK),

@@ -27,6 +27,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 
@@ -180,14 +181,7 @@ public record MeetingScenario(BodyFile bodyFile, AtInstant now) {
     }
     List<JournalEntry> longer = new ArrayList<>(bodyFile.journal());
     longer.addAll(((Ruling.Admitted) ruling).entries());
-    BodyFile grown =
-        new BodyFile(
-            bodyFile.body(),
-            longer,
-            bodyFile.frameworks(),
-            bodyFile.calendar(),
-            bodyFile.appointments(),
-            bodyFile.cases());
+    BodyFile grown = RecordCopy.with(bodyFile, "journal", Journal.of(longer));
     return new MeetingScenario(grown, now);
   }
 

@@ -179,17 +179,12 @@ class MinimumGapStepTest {
                 .step());
 
     private static Step decision() {
-      return new Step.Decision(
+      return DecisionFixtures.decision(
           "what-next",
           "What happens next",
           RuleFixtures.rule("NS-I-01", "The panel decides what happens next."),
-          StepGuard.none(),
-          List.of(),
           PathwayFixtures.PANEL,
-          List.of(),
-          List.of(DecisionFixtures.option("review")),
-          Optional.empty(),
-          false);
+          "review");
     }
 
     private JournalEvent meets(String meeting, String day) {

@@ -13,9 +13,9 @@ import org.candour.domain.body.Body;
 import org.candour.domain.body.ChairNotSet;
 import org.candour.domain.body.Eligibility;
 import org.candour.domain.body.Exclusion;
-import org.candour.domain.body.Post;
 import org.candour.domain.body.Seat;
 import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.ConstitutionFixture;
@@ -48,28 +48,10 @@ public final class NominatedGroupFixture {
   private static Framework of(Framework plain) {
     Map<String, Constitution> bodies = new LinkedHashMap<>(plain.bodies());
     bodies.put("group", group());
-    return new Framework(
-        plain.edition(),
-        plain.dayCounting(),
-        new Framework.Glossary(plain.localTerms(), Map.of()),
-        new Framework.Structure(
-            plain.agencies(),
-            posts(plain),
-            bodies,
-            Map.of(INTEREST, field(INTEREST, "Has an interest in the matter", FieldKind.YES_NO))),
-        new Framework.Procedures(
-            plain.facts(), plain.reviews(), plain.ofCase(), plain.escalationPaths(), Map.of()),
-        new Framework.Rulebook(plain.rules(), List.of(), Map.of(), Map.of()),
-        plain.administration());
-  }
-
-  private static Map<String, Post> posts(Framework plain) {
-    Map<String, Post> posts = new LinkedHashMap<>(plain.posts());
-    Post plainly = plain.posts().get("scrutineer");
-    posts.put(
-        "scrutineer",
-        new Post(plainly.id(), plainly.name(), plainly.agency(), Set.of("scrutineer")));
-    return posts;
+    Map<String, Field> asked =
+        Map.of(INTEREST, field(INTEREST, "Has an interest in the matter", FieldKind.YES_NO));
+    return RecordCopy.with(
+        plain, Map.of("structure.bodies", bodies, "structure.appointmentQuestions", asked));
   }
 
   private static Constitution group() {

@@ -184,24 +184,16 @@ public final class Northshire {
 
   /** A variant in which the panel's chair rule has this enforcement level. */
   static Framework withChairEnforcement(Enforcement level) {
-    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10), CHAIR.at(level));
+    return withBody(FIRST, "panel", "chairRule", Optional.of(CHAIR.at(level)));
   }
 
   /** A variant in which the panel's disagreements follow this escalation path. */
   static Framework withEscalationPath(EscalationPath path) {
-    return version(1, day("Thu 1 Jan 2026"), PathwayFixtures.rapidReview(10), CHAIR, path);
+    return RecordCopy.with(FIRST, "procedures.escalationPaths", Map.of("up", path));
   }
 
   public static Framework version(int number, LocalDate from, ReviewType rapidReview) {
-    return version(number, from, rapidReview, CHAIR);
-  }
 
-  private static Framework version(int number, LocalDate from, ReviewType rapidReview, Rule chair) {
-    return version(number, from, rapidReview, chair, escalationPath());
-  }
-
-  private static Framework version(
-      int number, LocalDate from, ReviewType rapidReview, Rule chair, EscalationPath path) {
     return new Framework(
         new Framework.Edition(
             new PartnershipId("northshire"),
@@ -216,13 +208,13 @@ public final class Northshire {
         new Framework.Structure(
             byId(agencies(), Agency::id),
             byId(posts(), Post::id),
-            byId(List.of(panel(chair), forum(), executive(), board()), c -> c.body().id()),
+            byId(List.of(panel(), forum(), executive(), board()), c -> c.body().id()),
             Map.of()),
         new Framework.Procedures(
             byId(facts(), Field::id),
             byId(List.of(rapidReview, PathwayFixtures.forumReview()), ReviewType::id),
             Optional.empty(),
-            Map.of("up", path),
+            Map.of("up", escalationPath()),
             Map.of()),
         new Framework.Rulebook(Map.of(), List.of(), Map.of(), Map.of()),
         new Framework.Administration(
@@ -236,24 +228,18 @@ public final class Northshire {
   /** A version with the bank holidays of another region. */
   public static Framework inRegion(String region, int version, LocalDate from) {
     Framework plain = version(version, from, PathwayFixtures.rapidReview(10));
-    return new Framework(
-        plain.edition(),
-        new Framework.DayCounting(plain.counting(), plain.assumedCounting(), region),
-        plain.glossary(),
-        plain.structure(),
-        plain.procedures(),
-        plain.rulebook(),
-        plain.administration());
+    return RecordCopy.with(plain, "dayCounting.bankHolidays", region);
   }
 
   /** Copies the framework with these case-level duties. */
   static Framework withCaseDuties(Framework framework, Step... duties) {
-    return with(framework, Map.of(), Optional.of(ReviewType.ofCase(List.of(duties))));
+    return RecordCopy.with(
+        framework, "procedures.ofCase", Optional.of(ReviewType.ofCase(List.of(duties))));
   }
 
   /** Copies the framework with these recurring duties, which belong to no review. */
   public static Framework withRecurringDuties(Framework framework, RecurringDuty... duties) {
-    return with(framework, byId(List.of(duties), RecurringDuty::id), Optional.empty());
+    return RecordCopy.with(framework, "rulebook.duties", byId(List.of(duties), RecurringDuty::id));
   }
 
   /**
@@ -284,38 +270,15 @@ public final class Northshire {
                 PathwayFixtures.duty(
                         "court", "Tell the court", "NS-K-22", PathwayFixtures.MANAGER, adopted)
                     .step())));
-    return new Framework(
-        framework.edition(),
-        framework.dayCounting(),
-        framework.glossary(),
-        framework.structure(),
-        new Framework.Procedures(
-            facts, reviews, framework.ofCase(), framework.escalationPaths(), framework.papers()),
-        framework.rulebook(),
-        new Framework.Administration(
-            framework.access(),
-            framework.approvingPosts(),
-            framework.reminders(),
-            retention,
-            LearningRules.DEFAULT));
-  }
-
-  private static Framework with(
-      Framework framework, Map<String, RecurringDuty> duties, Optional<ReviewType> ofCase) {
-    return new Framework(
-        framework.edition(),
-        framework.dayCounting(),
-        framework.glossary(),
-        framework.structure(),
-        new Framework.Procedures(
-            framework.facts(),
-            framework.reviews(),
-            ofCase,
-            framework.escalationPaths(),
-            framework.papers()),
-        new Framework.Rulebook(
-            framework.rules(), framework.additionalRules(), duties, framework.occasions()),
-        framework.administration());
+    return RecordCopy.with(
+        framework,
+        Map.of(
+            "procedures.facts",
+            facts,
+            "procedures.reviews",
+            reviews,
+            "administration.retention",
+            retention));
   }
 
   /** Copies the framework with a date of birth, a date of the incident and serious harm. */
@@ -324,15 +287,7 @@ public final class Northshire {
     facts.put("born", personal("born", "Date of birth", FieldKind.DAY));
     facts.put("incident-on", personal("incident-on", "Date of the incident", FieldKind.DAY));
     facts.put("seriously-harmed", field("seriously-harmed", "Seriously harmed", FieldKind.YES_NO));
-    return new Framework(
-        plain.edition(),
-        plain.dayCounting(),
-        plain.glossary(),
-        plain.structure(),
-        new Framework.Procedures(
-            facts, plain.reviews(), plain.ofCase(), plain.escalationPaths(), plain.papers()),
-        plain.rulebook(),
-        plain.administration());
+    return RecordCopy.with(plain, "procedures.facts", facts);
   }
 
   /** The first version, in which members declare that they have no conflict of interest. */
@@ -342,8 +297,8 @@ public final class Northshire {
 
   /** The first version with these access rules and papers. */
   public static Framework having(CaseAccessRules access, Map<String, Paper> papers) {
-    Framework plain = first(PathwayFixtures.rapidReview(10));
-    return having(plain, plain.posts(), plain.bodies(), access, papers);
+    return RecordCopy.with(
+        FIRST, Map.of("administration.access", access, "procedures.papers", papers));
   }
 
   /** A version in which this post alone is the business unit. */
@@ -365,59 +320,28 @@ public final class Northshire {
                         post.agency(),
                         Optional.ofNullable(tags.get(post.id())).map(Set::of).orElse(Set.of())))
             .toList();
-    return having(plain, byId(posts, Post::id), plain.bodies(), plain.access(), plain.papers());
+    return RecordCopy.with(plain, "structure.posts", byId(posts, Post::id));
   }
 
   /** Copies the framework so that the panel decides by a majority. */
   public static Framework panelVoting(Framework plain) {
-    Map<String, Constitution> bodies = new LinkedHashMap<>(plain.bodies());
-    Constitution panel = plain.bodies().get("panel");
-    bodies.put(
-        "panel",
-        ConstitutionFixture.of(
-            panel.body(),
-            panel.chairRule(),
-            panel.quorum(),
-            panel.quorumRule(),
-            new Majority(Electorate.members(), Majority.Among.VOTING),
-            panel.votingRule()));
-    return having(plain, plain.posts(), bodies, plain.access(), plain.papers());
+    return withBody(
+        plain, "panel", "voting", new Majority(Electorate.members(), Majority.Among.VOTING));
   }
 
   /** Copies the framework so that the executive has only this agency's seat. */
   public static Framework executiveOf(Framework plain, String agency) {
-    Map<String, Constitution> bodies = new LinkedHashMap<>(plain.bodies());
-    Constitution constitution = executive();
-    Body body = constitution.body();
     List<Seat> left =
-        body.seats().stream().filter(s -> s.agency().equals(Optional.of(agency))).toList();
-    bodies.put(
-        body.id(),
-        ConstitutionFixture.of(
-            body(body.id(), body.name(), left, body.chair()),
-            constitution.chairRule(),
-            constitution.quorum(),
-            constitution.quorumRule(),
-            constitution.voting(),
-            constitution.votingRule()));
-    return having(plain, plain.posts(), bodies, plain.access(), plain.papers());
+        executive().body().seats().stream()
+            .filter(s -> s.agency().equals(Optional.of(agency)))
+            .toList();
+    return withBody(plain, "executive", "body.seats", left);
   }
 
-  private static Framework having(
-      Framework f,
-      Map<String, Post> posts,
-      Map<String, Constitution> bodies,
-      CaseAccessRules access,
-      Map<String, Paper> papers) {
-    return new Framework(
-        f.edition(),
-        f.dayCounting(),
-        f.glossary(),
-        new Framework.Structure(f.agencies(), posts, bodies, f.appointmentQuestions()),
-        new Framework.Procedures(f.facts(), f.reviews(), f.ofCase(), f.escalationPaths(), papers),
-        f.rulebook(),
-        new Framework.Administration(
-            access, f.approvingPosts(), f.reminders(), f.retention(), f.learning()));
+  private static Framework withBody(Framework plain, String id, String component, Object value) {
+    Map<String, Constitution> bodies = new LinkedHashMap<>(plain.bodies());
+    bodies.put(id, RecordCopy.with(bodies.get(id), component, value));
+    return RecordCopy.with(plain, "structure.bodies", bodies);
   }
 
   private static <T> Map<String, T> byId(List<T> all, Function<T, String> id) {
@@ -450,7 +374,7 @@ public final class Northshire {
     return new Post(id, name, Optional.of(agency), Set.of(tags));
   }
 
-  private static Constitution panel(Rule chairRule) {
+  private static Constitution panel() {
     ChairRule chair = new ChairByCase(List.of(new ChairByCase.Line(DIED, "inspector")), "director");
     List<Seat> seats =
         List.of(
@@ -467,7 +391,7 @@ public final class Northshire {
             RemoteAttendanceRule.COUNTS);
     return ConstitutionFixture.of(
         body("panel", "Review Panel", seats, chair),
-        Optional.of(chairRule),
+        Optional.of(CHAIR),
         quorum,
         Optional.of(QUORUM),
         new Unanimity(Electorate.members()),

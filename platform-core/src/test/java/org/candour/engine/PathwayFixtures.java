@@ -155,15 +155,7 @@ public final class PathwayFixtures {
 
   /** Copies the review type with different steps. */
   static ReviewType with(ReviewType type, List<Step> steps) {
-    return ReviewTypeFixture.of(
-        type.id(),
-        type.name(),
-        type.concept(),
-        type.rule(),
-        type.onlyWhen(),
-        type.tests(),
-        type.referral(),
-        steps);
+    return RecordCopy.with(type, "steps", steps);
   }
 
   private static List<WeightedCriterion> tests() {

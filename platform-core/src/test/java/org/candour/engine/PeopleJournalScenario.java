@@ -77,14 +77,7 @@ record PeopleJournalScenario(
   }
 
   PeopleJournalScenario by(PersonId person) {
-    PeopleFile kept =
-        new PeopleFile(
-            peopleFile.subject(),
-            peopleFile.journal(),
-            peopleFile.frameworks(),
-            peopleFile.calendar(),
-            false,
-            false);
+    PeopleFile kept = RecordCopy.with(peopleFile, "founding", false);
     return new PeopleJournalScenario(kept, now, person, EntryBasis.ACT, now);
   }
 
@@ -99,14 +92,7 @@ record PeopleJournalScenario(
     Ruling ruling = tries(events);
     List<JournalEntry> all = new ArrayList<>(peopleFile.journal());
     all.addAll(assertInstanceOf(Ruling.Admitted.class, ruling, ruling::toString).entries());
-    PeopleFile longer =
-        new PeopleFile(
-            peopleFile.subject(),
-            Journal.of(all),
-            peopleFile.frameworks(),
-            peopleFile.calendar(),
-            peopleFile.founding(),
-            false);
+    PeopleFile longer = RecordCopy.with(peopleFile, "journal", Journal.of(all));
     return new PeopleJournalScenario(longer, now, by, EntryBasis.ACT, now);
   }
 

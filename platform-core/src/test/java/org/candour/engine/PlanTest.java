@@ -12,7 +12,6 @@ import java.util.Optional;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimit;
@@ -78,34 +77,14 @@ class PlanTest {
   void past_a_limit_that_only_warns_is_noted() {
     TimeLimit limit =
         PathwayFixtures.within("NS-H-20", PathwayFixtures.elapsed(2), PathwayFixtures.REFERRAL);
-    TimeLimit warns =
-        new TimeLimit(
-            RuleFixtures.rule("NS-H-20", "Within two days.", Enforcement.WARN),
-            limit.shape(),
-            false,
-            Optional.empty());
-    CaseScenario gentle = CaseScenario.referredUnder(having(warns));
+    TimeLimit warns = RecordCopy.with(limit, "rule", limit.rule().at(Enforcement.WARN));
+    Step.Decision plain = (Step.Decision) DecisionFixtures.whatNext();
+    CaseScenario gentle =
+        CaseScenario.referredWith(
+            RecordCopy.with(plain, Map.of("guard", StepGuard.none(), "limits", List.of(warns))));
 
     CaseScenario planned = gentle.by(PeopleFixtures.MANAGER).does(planned("Tue 24 Mar 2026"));
     assertEquals(1, planned.flagged(EntryFlag.Kind.NOTE).size());
-  }
-
-  private static org.candour.domain.framework.Framework having(TimeLimit limit) {
-    ReviewType rapid = PathwayFixtures.rapidReview(10);
-    Step.Decision decides = (Step.Decision) rapid.step("what-next").orElseThrow();
-    Step.Decision only =
-        new Step.Decision(
-            decides.id(),
-            decides.name(),
-            decides.rule(),
-            StepGuard.none(),
-            List.of(limit),
-            decides.owner(),
-            decides.questions(),
-            decides.options(),
-            decides.escalationPath(),
-            false);
-    return Northshire.first(PathwayFixtures.with(rapid, List.of(only)));
   }
 
   @Test

@@ -5,17 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.assessment.CaseFile;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -31,23 +28,14 @@ class RetainedAgencyAccessTest {
       until("Tue 3 Mar 2026 9:00", CaseScenario.referred().asked());
 
   private static CaseScenario until(String moment, CaseScenario story) {
-    CaseFile caseFile = story.caseFile();
-    List<Appointment> all = new ArrayList<>(caseFile.appointments().all());
-    all.add(
-        new Appointment(
-            NEWCOMER, "icb", new WorksFor("icb"), day("Wed 4 Mar 2026"), Optional.empty()));
     FrameworkHistory frameworks =
         new FrameworkHistory(
-            caseFile.frameworks().versions(), Optional.of(TestDates.at(moment).instant()));
-    return new CaseScenario(
-        new CaseFile(
-            caseFile.subject(),
-            caseFile.journal(),
-            frameworks,
-            caseFile.calendar(),
-            new Appointments(all)),
-        story.now(),
-        story.why());
+            Northshire.FRAMEWORKS.versions(), Optional.of(TestDates.at(moment).instant()));
+    return story
+        .under(frameworks)
+        .appointing(
+            new Appointment(
+                NEWCOMER, "icb", new WorksFor("icb"), day("Wed 4 Mar 2026"), Optional.empty()));
   }
 
   private static boolean hasAccess(CaseScenario story, PersonId person) {

@@ -15,6 +15,7 @@ import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -59,26 +60,18 @@ class ScrutineerFindingsTest {
             Optional.empty(),
             ScrutinyRules.NONE,
             Optional.empty());
+    Step step =
+        PathwayFixtures.duty("audit", "Audit the files", "NS-K-30", owner, StepGuard.none()).step();
     ReviewType type =
-        new ReviewType(
-            review.id(),
-            "Audit",
-            review.concept(),
-            review.rule(),
-            Optional.empty(),
-            List.of(),
-            review.referral(),
-            List.of(
-                PathwayFixtures.duty("audit", "Audit the files", "NS-K-30", owner, StepGuard.none())
-                    .step()),
-            List.of(),
-            Optional.empty(),
-            Map.of(),
-            Optional.empty(),
-            Map.of(),
-            Optional.empty(),
-            Optional.of(audit),
-            List.of());
+        RecordCopy.with(
+            review,
+            Map.of(
+                "onlyWhen",
+                Optional.empty(),
+                "steps",
+                List.of(step),
+                "matter",
+                Optional.of(audit)));
     CaseScenario blank = CaseScenario.blank(Northshire.first(type), "Mon 2 Mar 2026 9:00");
     return blank
         .by(MANAGER)

@@ -2,11 +2,8 @@ package org.candour.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
@@ -15,7 +12,6 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.AtInstant;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.engine.validation.Strictness;
@@ -53,8 +49,12 @@ class StrictRequirementsTest {
   @ParameterizedTest
   @EnumSource(Strictness.class)
   void the_newest_requirement_refuses_no_released_version(Strictness strictness) {
-    Proposal proposal = proposal(new ReviewEvent.FactsRecorded(Map.of()), strictness);
-    ValidationResult result = new ValidationResult(proposal);
+    Proposal proposal =
+        asked
+            .by(PeopleFixtures.CLERK)
+            .proposal(EntryBasis.ACT, asked.now(), CaseScenario.done("log"));
+    ValidationResult result =
+        new ValidationResult(RecordCopy.with(proposal, "strictness", strictness));
     result.addNewestRequirement(Reason.input("why", "Enter a reason."), "It has no reason.");
 
     assertThat(result.forbids("why")).isEqualTo(strictness == Strictness.FULL);
@@ -69,19 +69,6 @@ class StrictRequirementsTest {
   }
 
   private Ruling ruling(JournalEvent event, Strictness strictness) {
-    return Engine.validate(asked.caseFile(), proposal(event, strictness));
-  }
-
-  private Proposal proposal(JournalEvent event, Strictness strictness) {
-    Instant now = asked.assessment().about();
-    return new Proposal(
-        List.of(event),
-        new AtInstant(now),
-        now,
-        new Actor(PeopleFixtures.CLERK, "clerk"),
-        EntryBasis.ACT,
-        Optional.empty(),
-        strictness,
-        false);
+    return asked.by(PeopleFixtures.CLERK).ask(strictness, event);
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.engine;
 
 import static org.candour.engine.CaseScenario.answers;
+import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.done;
 import static org.candour.engine.CaseScenario.fact;
@@ -30,10 +31,6 @@ import org.junit.jupiter.api.Test;
 class UnknownAndDuplicateInputTest {
   private final CaseScenario story = CaseScenario.referred();
 
-  private static List<String> messages(List<Reason> reasons) {
-    return CaseScenario.messages(reasons);
-  }
-
   @Nested
   class Unknown {
     @Test
@@ -41,81 +38,77 @@ class UnknownAndDuplicateInputTest {
       JournalEvent elsewhere =
           new ProgressEvent.StepDone("r9", "notice", Optional.empty(), Optional.empty(), Map.of());
 
-      assertEquals(
-          List.of("That review is not part of this case."),
-          messages(story.by(PeopleFixtures.DIRECTOR).isRefused(elsewhere)));
+      assertMessages(
+          story.by(PeopleFixtures.DIRECTOR).isRefused(elsewhere),
+          "That review is not part of this case.");
     }
 
     @Test
     void is_a_step_and_the_nearest_one_is_named() {
-      assertEquals(
-          List.of("The policy has no step called “notices”. Did you mean “notice”?"),
-          messages(story.by(PeopleFixtures.DIRECTOR).isRefused(done("notices"))));
+      assertMessages(
+          story.by(PeopleFixtures.DIRECTOR).isRefused(done("notices")),
+          "The policy has no step called “notices”. Did you mean “notice”?");
     }
 
     @Test
     void is_a_step_far_from_every_other_and_then_none_is_named() {
-      assertEquals(
-          List.of("The policy has no step called “xyz”."),
-          messages(story.by(PeopleFixtures.DIRECTOR).isRefused(done("xyz"))));
+      assertMessages(
+          story.by(PeopleFixtures.DIRECTOR).isRefused(done("xyz")),
+          "The policy has no step called “xyz”.");
     }
 
     @Test
     void is_not_a_step_that_is_something_else() {
-      assertEquals(
-          List.of("“What happens next” is not a task."),
-          messages(story.by(PeopleFixtures.DIRECTOR).isRefused(done("what-next"))));
-      assertEquals(
-          List.of("“Notify the national panel” is not a response to a decision."),
-          messages(story.by(PeopleFixtures.SCRUTINEER).isRefused(answers("notice", "agree"))));
+      assertMessages(
+          story.by(PeopleFixtures.DIRECTOR).isRefused(done("what-next")),
+          "“What happens next” is not a task.");
+      assertMessages(
+          story.by(PeopleFixtures.SCRUTINEER).isRefused(answers("notice", "agree")),
+          "“Notify the national panel” is not a response to a decision.");
     }
 
     @Test
     void is_an_option() {
       CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
 
-      assertEquals(
-          List.of(
-              "“What happens next” does not have that option. Select one of: “review”,"
-                  + " Learning exercise, “nothing”."),
-          messages(ready.by(PeopleFixtures.MANAGER).isRefused(decides("revue", fullPanel()))));
+      assertMessages(
+          ready.by(PeopleFixtures.MANAGER).isRefused(decides("revue", fullPanel())),
+          "“What happens next” does not have that option. Select one of: “review”,"
+              + " Learning exercise, “nothing”.");
     }
 
     @Test
     void is_an_outcome_of_an_endorsement() {
-      assertEquals(
-          List.of("Select one of: Agrees, Challenges."),
-          messages(
-              CaseScenario.referred()
-                  .decided("review")
-                  .by(PeopleFixtures.SCRUTINEER)
-                  .isRefused(answers("scrutiny", "perhaps"))));
+      assertMessages(
+          CaseScenario.referred()
+              .decided("review")
+              .by(PeopleFixtures.SCRUTINEER)
+              .isRefused(answers("scrutiny", "perhaps")),
+          "Select one of: Agrees, Challenges.");
     }
 
     @Test
     void is_an_answer_to_a_duty() {
-      assertEquals(
-          List.of("Select one of: return, nothing held, not involved."),
-          messages(
-              CaseScenario.referred()
-                  .asked()
-                  .by(PeopleFixtures.OFFICER)
-                  .isRefused(returns("police", "later"))));
-      assertEquals(
-          List.of("“Send the incident log” has no options to select."),
-          messages(
-              story
-                  .by(PeopleFixtures.OFFICER)
-                  .isRefused(
-                      new ProgressEvent.StepDone(
-                          "r1", "log", Optional.empty(), Optional.of("sent"), Map.of()))));
+      assertMessages(
+          CaseScenario.referred()
+              .asked()
+              .by(PeopleFixtures.OFFICER)
+              .isRefused(returns("police", "later")),
+          "Select one of: return, nothing held, not involved.");
+      assertMessages(
+          story
+              .by(PeopleFixtures.OFFICER)
+              .isRefused(
+                  new ProgressEvent.StepDone(
+                      "r1", "log", Optional.empty(), Optional.of("sent"), Map.of())),
+          "“Send the incident log” has no options to select.");
     }
 
     @Test
     void is_a_fact_and_the_nearest_one_is_named() {
-      assertEquals(
-          List.of("The policy has no fact called “dyed”. Did you mean “died”?"),
-          messages(story.by(PeopleFixtures.MANAGER).isRefused(fact("dyed", no()))));
+      assertMessages(
+          story.by(PeopleFixtures.MANAGER).isRefused(fact("dyed", no())),
+          "The policy has no fact called “dyed”. Did you mean “died”?");
     }
 
     @Test
@@ -130,19 +123,14 @@ class UnknownAndDuplicateInputTest {
 
     @Test
     void is_an_agency_that_is_named_or_answers() {
-      assertEquals(
-          List.of("The policy has no agency called “fire”."),
-          messages(
-              story
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(new AgencyEvent.AgenciesNamed("r1", Set.of("fire")))));
-      assertEquals(
-          List.of("The policy has no agency called “fire”."),
-          messages(
-              CaseScenario.referred()
-                  .asked()
-                  .by(PeopleFixtures.OFFICER)
-                  .isRefused(returns("fire"))));
+      assertMessages(
+          story
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(new AgencyEvent.AgenciesNamed("r1", Set.of("fire"))),
+          "The policy has no agency called “fire”.");
+      assertMessages(
+          CaseScenario.referred().asked().by(PeopleFixtures.OFFICER).isRefused(returns("fire")),
+          "The policy has no agency called “fire”.");
     }
 
     @Test
@@ -155,21 +143,20 @@ class UnknownAndDuplicateInputTest {
               Optional.empty(),
               Map.of("checked", yes(), "chequed", yes()));
 
-      assertEquals(
-          List.of("This form has no question called “chequed”. Did you mean “checked”?"),
-          messages(story.by(PeopleFixtures.DIRECTOR).isRefused(extra)));
+      assertMessages(
+          story.by(PeopleFixtures.DIRECTOR).isRefused(extra),
+          "This form has no question called “chequed”. Did you mean “checked”?");
     }
 
     @Test
     void is_what_belongs_in_the_journal_of_a_body() {
-      assertEquals(
-          List.of("This must be recorded against a group or meeting, not a case."),
-          messages(
-              story
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(
-                      new MeetingEvent.MeetingCalled(
-                          "m1", TestDates.on("Mon 2 Mar 2026"), MeetingMode.IN_ROOM))));
+      assertMessages(
+          story
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(
+                  new MeetingEvent.MeetingCalled(
+                      "m1", TestDates.on("Mon 2 Mar 2026"), MeetingMode.IN_ROOM)),
+          "This must be recorded against a group or meeting, not a case.");
     }
   }
 
@@ -179,7 +166,7 @@ class UnknownAndDuplicateInputTest {
     void is_an_answer_that_a_rule_asks_for() {
       List<Reason> refused = story.by(PeopleFixtures.DIRECTOR).isRefused(done("notice"));
 
-      assertEquals(List.of("“Every agency was asked” has no answer."), messages(refused));
+      assertMessages(refused, "“Every agency was asked” has no answer.");
       assertEquals(Optional.of("checked"), refused.get(0).field());
     }
 
@@ -187,9 +174,8 @@ class UnknownAndDuplicateInputTest {
     void is_the_answer_that_lets_the_act_through() {
       List<Reason> refused = story.by(PeopleFixtures.DIRECTOR).isRefused(notified(no()));
 
-      assertEquals(
-          List.of("“Every agency was asked” has the answer no. Every agency is asked first."),
-          messages(refused));
+      assertMessages(
+          refused, "“Every agency was asked” has the answer no. Every agency is asked first.");
       assertEquals(
           Optional.of("Change your answer once this requirement is met."), refused.get(0).remedy());
     }
@@ -200,19 +186,16 @@ class UnknownAndDuplicateInputTest {
           new ProgressEvent.StepDone(
               "r1", "returns", Optional.empty(), Optional.of("return"), Map.of());
 
-      assertEquals(
-          List.of("Select the agency that this is from."),
-          messages(CaseScenario.referred().asked().by(PeopleFixtures.OFFICER).isRefused(nobodys)));
+      assertMessages(
+          CaseScenario.referred().asked().by(PeopleFixtures.OFFICER).isRefused(nobodys),
+          "Select the agency that this is from.");
     }
 
     @Test
     void is_any_agency_to_be_asked() {
-      assertEquals(
-          List.of("Select at least one agency."),
-          messages(
-              story
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(new AgencyEvent.AgenciesNamed("r1", Set.of()))));
+      assertMessages(
+          story.by(PeopleFixtures.MANAGER).isRefused(new AgencyEvent.AgenciesNamed("r1", Set.of())),
+          "Select at least one agency.");
     }
   }
 
@@ -224,8 +207,7 @@ class UnknownAndDuplicateInputTest {
           CaseScenario.referred().by(PeopleFixtures.DIRECTOR).does(notified(yes()));
       List<Reason> refused = story.by(PeopleFixtures.DIRECTOR).isRefused(notified(yes()));
 
-      assertEquals(
-          List.of("“Notify the national panel” has already been recorded."), messages(refused));
+      assertMessages(refused, "“Notify the national panel” has already been recorded.");
       assertEquals(
           Optional.of("If the record is wrong, correct that entry."), refused.get(0).remedy());
     }
@@ -235,23 +217,19 @@ class UnknownAndDuplicateInputTest {
       CaseScenario caseScenario =
           CaseScenario.referred().asked().by(PeopleFixtures.OFFICER).does(returns("police"));
 
-      assertEquals(
-          List.of("“Return what you hold” has already been recorded."),
-          messages(
-              caseScenario
-                  .by(PeopleFixtures.OFFICER)
-                  .isRefused(returns("police", "nothing-held"))));
+      assertMessages(
+          caseScenario.by(PeopleFixtures.OFFICER).isRefused(returns("police", "nothing-held")),
+          "“Return what you hold” has already been recorded.");
     }
 
     @Test
     void is_a_decision() {
-      assertEquals(
-          List.of("“What happens next” has already been decided: “review”."),
-          messages(
-              CaseScenario.referred()
-                  .decided("review")
-                  .by(PeopleFixtures.MANAGER)
-                  .isRefused(decides("nothing", fullPanel()))));
+      assertMessages(
+          CaseScenario.referred()
+              .decided("review")
+              .by(PeopleFixtures.MANAGER)
+              .isRefused(decides("nothing", fullPanel())),
+          "“What happens next” has already been decided: “review”.");
     }
   }
 
@@ -262,19 +240,18 @@ class UnknownAndDuplicateInputTest {
 
     @Test
     void is_not_recorded_for_one() {
-      assertEquals(
-          List.of("“Send the incident log” is not completed separately by each agency."),
-          messages(story.by(PeopleFixtures.OFFICER).isRefused(log)));
+      assertMessages(
+          story.by(PeopleFixtures.OFFICER).isRefused(log),
+          "“Send the incident log” is not completed separately by each agency.");
     }
 
     @Test
     void is_not_recorded_twice_by_naming_one() {
       CaseScenario done = CaseScenario.referred().by(PeopleFixtures.OFFICER).does(done("log"));
-      assertEquals(
-          List.of(
-              "“Send the incident log” has already been recorded.",
-              "“Send the incident log” is not completed separately by each agency."),
-          messages(done.by(PeopleFixtures.OFFICER).isRefused(log)));
+      assertMessages(
+          done.by(PeopleFixtures.OFFICER).isRefused(log),
+          "“Send the incident log” has already been recorded.",
+          "“Send the incident log” is not completed separately by each agency.");
     }
   }
 
@@ -285,9 +262,7 @@ class UnknownAndDuplicateInputTest {
       List<Reason> refused =
           CaseScenario.referred().asked().by(PeopleFixtures.HEAD).isRefused(returns("schools"));
 
-      assertEquals(
-          List.of("Northshire Schools has not been asked for a return in this review."),
-          messages(refused));
+      assertMessages(refused, "Northshire Schools has not been asked for a return in this review.");
       assertEquals(Optional.of("Add the agency to the review first."), refused.get(0).remedy());
     }
   }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredValue;
+import org.candour.engine.RecordCopy;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -58,21 +59,9 @@ class JournalIdentityTest {
 
   static StoredEntry at(String subject, Instant instant, LocalDate day) {
     StoredEntry entry = TestStore.entry(subject, 1);
-    return new StoredEntry(
-        subject,
-        "case",
-        1,
-        entry.kind(),
-        1,
-        instant,
-        Optional.of(day),
-        instant,
-        TestStore.SAM,
-        1,
-        1,
-        entry.content(),
-        entry.previous(),
-        entry.hash());
+    return RecordCopy.with(
+        entry,
+        Map.of("happenedFrom", instant, "happenedDay", Optional.of(day), "recorded", instant));
   }
 
   private static String column(TestStore db, String subject) {
@@ -100,22 +89,7 @@ class JournalIdentityTest {
   @Test
   void refuses_an_entry_validated_against_a_framework_that_is_not_stored(TestStore db) {
     StoredEntry e = TestStore.entry(TestStore.id(), 1);
-    StoredEntry unknown =
-        new StoredEntry(
-            e.subject(),
-            "case",
-            1,
-            e.kind(),
-            1,
-            e.recorded(),
-            Optional.empty(),
-            e.recorded(),
-            TestStore.SAM,
-            2,
-            1,
-            e.content(),
-            e.previous(),
-            e.hash());
+    StoredEntry unknown = RecordCopy.with(e, "framework", 2);
     assertThrows(
         RuntimeException.class,
         () -> db.run(tx -> tx.journals().append(db.here(), unknown, List.of())));

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.engine.RecordCopy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -83,17 +84,7 @@ class AuditTrailVerifierTest {
       AuditEntryRow row = rows().get(1);
       Map<String, String> columns = new HashMap<>(row.columns());
       columns.put("person", "me");
-      rows()
-          .set(
-              1,
-              new AuditEntryRow(
-                  row.subject(),
-                  row.sequence(),
-                  row.format(),
-                  row.previous(),
-                  row.hash(),
-                  row.content(),
-                  columns));
+      rows().set(1, RecordCopy.with(row, "columns", columns));
       assertDetects(
           IntegrityViolation.Kind.COLUMN,
           "Case NS-2026-0001, entry 2: its column “person” says “me”, its bytes say “mo”.");
@@ -383,18 +374,7 @@ class AuditTrailVerifierTest {
       SigningKey signingKey = SigningKey.generate();
       shire.keys.add(signingKey.publicKey());
       TreeHead h = shire.heads.get(1).head();
-      shire.heads.set(
-          1,
-          signingKey.sign(
-              new TreeHead(
-                  h.partnership(),
-                  h.counter(),
-                  h.made(),
-                  h.leaves(),
-                  h.entries(),
-                  h.root(),
-                  h.previous(),
-                  signingKey.publicKey().id())));
+      shire.heads.set(1, signingKey.sign(RecordCopy.with(h, "key", signingKey.publicKey().id())));
       assertDetects(
           shire.check(headStore),
           IntegrityViolation.Kind.SIGNATURE,

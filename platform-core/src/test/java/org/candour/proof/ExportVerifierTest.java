@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.candour.engine.RecordCopy;
 import org.candour.proof.ExportBuilder.EntryWithPath;
 import org.candour.proof.ExportBuilder.LeafWithPath;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,14 +94,7 @@ class ExportVerifierTest {
   }
 
   private static AuditEntryRow hashOnly(AuditEntryRow row) {
-    return new AuditEntryRow(
-        row.subject(),
-        row.sequence(),
-        row.format(),
-        row.previous(),
-        row.hash(),
-        Optional.empty(),
-        Map.of());
+    return RecordCopy.with(row, Map.of("content", Optional.empty(), "columns", Map.of()));
   }
 
   private VerificationReport check(byte[] zip) {
@@ -156,48 +151,13 @@ class ExportVerifierTest {
   @Test
   void detects_a_tree_head_that_differs_from_the_readers() {
     ExternalHeadStore copy = shire.copy();
-    shire.heads.clear();
+    shire.clearHeads();
     shire.facts(CASE, "Jo", 5);
-    shire.leaves.clear();
-    InMemoryAuditTrail anew = shire;
-    anew.leaves.addAll(resigned());
+    shire.sign();
     VerificationReport checked = ExportVerifier.of(zip(Set.of(), Optional.empty()), copy);
     assertEquals(
         "The signed head: it differs from the copy outside the database.",
         checked.faults().get(0).line());
-  }
-
-  private List<StampedLeaf> resigned() {
-    InMemoryAuditTrail again = new InMemoryAuditTrail();
-    PartnershipMerkleTree tree = new PartnershipMerkleTree();
-    shire.texts.forEach(t -> tree.put(t.leaf()));
-    for (String id : shire.journals.keySet()) {
-      MerkleFrontier entries = new MerkleFrontier();
-      shire.rows.get(id).forEach(r -> entries.add(Merkle.leaf(r.hash())));
-      List<AuditEntryRow> rows = shire.rows.get(id);
-      tree.put(
-          new MerkleLeaf(
-              MerkleLeaf.Kind.JOURNAL,
-              id,
-              rows.size(),
-              rows.get(rows.size() - 1).hash(),
-              entries.root()));
-    }
-    shire.heads.add(
-        shire.key.sign(
-            new TreeHead(
-                InMemoryAuditTrail.NAME,
-                1,
-                InMemoryAuditTrail.BEGAN,
-                tree.size(),
-                tree.entries(),
-                tree.root(),
-                TreeHead.start(),
-                shire.key.publicKey().id())));
-    assertEquals(0, again.heads.size());
-    return tree.leaves().stream()
-        .map(l -> new StampedLeaf(1, InMemoryAuditTrail.BEGAN, l))
-        .toList();
   }
 
   @Nested
@@ -212,6 +172,16 @@ class ExportVerifierTest {
       files.remove(ExportArchive.MANIFEST);
       files.remove(ExportArchive.SIGNATURE);
       return check(ExportArchive.zip(files, shire.key));
+    }
+
+    private VerificationReport withJournal(Consumer<List<String>> change) {
+      return tampered(
+          ExportArchive.JOURNAL,
+          text -> {
+            List<String> lines = new ArrayList<>(text.lines().toList());
+            change.accept(lines);
+            return String.join("\n", lines) + "\n";
+          });
     }
 
     private void assertDetects(
@@ -243,13 +213,9 @@ class ExportVerifierTest {
       assertDetects(
           IntegrityViolation.Kind.CHANGED,
           "Case NS-2026-0001, entry 2: its content was changed.",
-          tampered(
-              ExportArchive.JOURNAL,
-              t -> {
-                List<String> lines = new ArrayList<>(t.lines().toList());
-                lines.set(1, lines.get(1).replace("\"content\":\"eyJ", "\"content\":\"eyI"));
-                return String.join("\n", lines) + "\n";
-              }));
+          withJournal(
+              lines ->
+                  lines.set(1, lines.get(1).replace("\"content\":\"eyJ", "\"content\":\"eyI"))));
     }
 
     @Test
@@ -257,13 +223,7 @@ class ExportVerifierTest {
       assertDetects(
           IntegrityViolation.Kind.MISSING,
           "Case NS-2026-0001, entry 2: is missing; the next one present is entry 3.",
-          tampered(
-              ExportArchive.JOURNAL,
-              t -> {
-                List<String> lines = new ArrayList<>(t.lines().toList());
-                lines.remove(1);
-                return String.join("\n", lines) + "\n";
-              }));
+          withJournal(lines -> lines.remove(1)));
     }
 
     @Test
@@ -272,13 +232,7 @@ class ExportVerifierTest {
           IntegrityViolation.Kind.CUT,
           "Case NS-2026-0001, entry 4: the journal ends at entry 3, and signed head 1 of 14 January"
               + " 2026, 09:20:00 covers 4: the last 1 entry was cut off.",
-          tampered(
-              ExportArchive.JOURNAL,
-              t -> {
-                List<String> lines = new ArrayList<>(t.lines().toList());
-                lines.remove(3);
-                return String.join("\n", lines) + "\n";
-              }));
+          withJournal(lines -> lines.remove(3)));
     }
 
     @Test
@@ -301,13 +255,9 @@ class ExportVerifierTest {
           IntegrityViolation.Kind.REWRITTEN,
           "The journal of the body zbody, entry 2: its path does not lead to what was signed of the"
               + " journal.",
-          tampered(
-              ExportArchive.JOURNAL,
-              t -> {
-                List<String> lines = new ArrayList<>(t.lines().toList());
-                lines.set(5, lines.get(5).replaceFirst("\"path\":\\[\"..", "\"path\":[\"a5"));
-                return String.join("\n", lines) + "\n";
-              }));
+          withJournal(
+              lines ->
+                  lines.set(5, lines.get(5).replaceFirst("\"path\":\\[\"..", "\"path\":[\"a5"))));
     }
 
     @Test
@@ -316,13 +266,7 @@ class ExportVerifierTest {
           IntegrityViolation.Kind.MISSING,
           "Case NS-2026-0001, entry 4: it counts as present, and no arrival is in the body's"
               + " journal: Police.",
-          tampered(
-              ExportArchive.JOURNAL,
-              t -> {
-                List<String> lines = new ArrayList<>(t.lines().toList());
-                lines.remove(5);
-                return String.join("\n", lines) + "\n";
-              }));
+          withJournal(lines -> lines.remove(5)));
     }
 
     @Test

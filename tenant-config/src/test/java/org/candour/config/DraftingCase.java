@@ -2,39 +2,25 @@ package org.candour.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.calendar.BankHolidays;
-import org.candour.domain.body.Actor;
-import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.body.appointment.Appointments;
-import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.config.paths.CaseDriver;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.AtInstant;
-import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
-import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReviewDocuments;
-import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.engine.validation.Strictness;
 
@@ -67,9 +53,8 @@ final class DraftingCase {
                 report: { name: Report, takes: document, rule: NS-G-01, signs off: write }
       """;
   static final Map<String, Value> PLAIN = Map.of("plain", new Value.YesNo(true));
-  private static final Instant NOW = Instant.parse("2026-06-01T09:00:00Z");
 
-  private CaseFile file;
+  private final CaseDriver driver;
   private boolean olderClient;
 
   DraftingCase() {
@@ -79,26 +64,15 @@ final class DraftingCase {
   DraftingCase(String steps) {
     Framework framework =
         new SmallFramework(SmallFramework.SOUND + steps).read().framework().orElseThrow();
-    file =
-        new CaseFile(
-            JournalSubject.ofCase("case"),
-            List.of(),
-            new FrameworkHistory(List.of(framework)),
-            BankHolidays.of("england-and-wales"),
-            new Appointments(List.of(holder("manager"), holder("director"))));
+    driver =
+        CaseDriver.of(framework)
+            .post("manager", "director")
+            .worksFor("manager", "council")
+            .on("2026-06-01");
     does(
         "manager",
         new ReviewEvent.CaseOpened("NS-1"),
         new ReviewEvent.ReviewOpened("r1", "appraisal", "council", Map.of()));
-  }
-
-  private static Appointment holder(String post) {
-    return new Appointment(
-        new PersonId(post),
-        "council",
-        new HoldsPost(post),
-        LocalDate.of(2026, 1, 1),
-        Optional.empty());
   }
 
   /** Completes the steps before the report. */
@@ -119,21 +93,14 @@ final class DraftingCase {
   /** Submits the events, and returns the reasons if they are refused. */
   List<String> refusals(String person, JournalEvent... events) {
     Ruling ruling =
-        Engine.validate(
-            file,
-            new Proposal(
-                List.of(events),
-                new AtInstant(NOW),
-                NOW,
-                new Actor(new PersonId(person), person),
-                EntryBasis.ACT,
-                Optional.empty(),
-                olderClient ? Strictness.LENIENT : Strictness.FULL,
-                false));
+        driver
+            .by(person)
+            .checked(olderClient ? Strictness.LENIENT : Strictness.FULL)
+            .submit(events);
     if (ruling instanceof Ruling.Refused refused) {
       return refused.reasons().stream().map(Reason::message).toList();
     }
-    ((Ruling.Admitted) ruling).entries().forEach(entry -> file = file.plus(entry));
+
     return List.of();
   }
 
@@ -165,11 +132,11 @@ final class DraftingCase {
   }
 
   List<JournalEntry> journal() {
-    return file.journal();
+    return driver.caseFile().journal();
   }
 
   Assessment assessment() {
-    return Engine.assess(file, NOW, NOW);
+    return driver.assessment();
   }
 
   ReviewStatus review() {

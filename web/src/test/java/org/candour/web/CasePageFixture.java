@@ -352,12 +352,8 @@ public final class CasePageFixture {
     journal.replaceAll(
         entry ->
             entry.event() instanceof ReviewEvent.ReviewOpened
-                ? new JournalEntry(
-                    entry.subject(),
-                    entry.sequence(),
-                    entry.metadata(),
-                    entry.event(),
-                    new Verdict(true, flags.subList(0, 1), Map.of()))
+                ? RecordCopy.with(
+                    entry, "verdict", new Verdict(true, flags.subList(0, 1), Map.of()))
                 : entry);
     journal.add(
         new JournalEntry(
@@ -667,29 +663,16 @@ public final class CasePageFixture {
                         List.of(s.name()),
                         "Post"))
             .toList();
-    return MeetingViewFixture.of(
-        caller(),
-        framework,
-        status,
-        seats,
-        candidates,
-        Map.of(
-            "case",
-            new MeetingView.CaseLabel(
-                "T-2026-0001",
-                "Child <F>",
-                step.options(),
-                step.name(),
-                true,
-                List.of(),
-                List.of())),
-        Map.of(),
-        bodies.get(body),
-        "tag",
-        Engine.agenda(framework, body, status.startsAt().day()),
-        Optional.empty(),
-        false,
-        Map.of());
+    return MeetingViewFixture.about(
+        MeetingViewFixture.of(
+            caller(),
+            status,
+            seats,
+            candidates,
+            bodies.get(body),
+            Engine.agenda(framework, body, status.startsAt().day())),
+        new MeetingView.CaseLabel(
+            "T-2026-0001", "Child <F>", step.options(), step.name(), true, List.of(), List.of()));
   }
 
   private void arrive(String body, Seat seat) {

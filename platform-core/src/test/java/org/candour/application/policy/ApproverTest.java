@@ -31,6 +31,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
+import org.candour.engine.RecordCopy;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.candour.proof.ByteString;
@@ -53,19 +54,7 @@ class ApproverTest {
           Northshire.version(2, FEBRUARY, PathwayFixtures.rapidReview(8)));
 
   private static Framework approvedBySchools(Framework plain) {
-    return new Framework(
-        plain.edition(),
-        plain.dayCounting(),
-        plain.glossary(),
-        plain.structure(),
-        plain.procedures(),
-        plain.rulebook(),
-        new Framework.Administration(
-            plain.access(),
-            Set.of("head"),
-            plain.reminders(),
-            plain.retention(),
-            plain.learning()));
+    return RecordCopy.with(plain, "administration.approvingPosts", Set.of("head"));
   }
 
   private static AppointmentCommand.Appoint appointment(String person, String agency, String post) {

@@ -15,6 +15,7 @@ import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.quorum.Headcount;
+import org.candour.engine.RecordCopy;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -47,17 +48,8 @@ class ChairTest {
 
   /** Copies an attendee into a seat that neither counts towards the quorum nor votes. */
   private static Attendee asNonVoting(Attendee attendee) {
-    return new Attendee(
-        attendee.person(),
-        attendee.agency(),
-        attendee.agencyTags(),
-        attendee.posts(),
-        attendee.seat(),
-        attendee.seatTags(),
-        attendee.as(),
-        attendee.mode(),
-        attendee.shownAs(),
-        new SeatTerms("Seat", attendee.agency(), 1, false, false));
+    return RecordCopy.with(
+        attendee, "terms", new SeatTerms("Seat", attendee.agency(), 1, false, false));
   }
 
   @Nested

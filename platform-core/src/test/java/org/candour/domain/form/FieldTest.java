@@ -18,6 +18,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleId;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.RecordCopy;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -160,17 +161,9 @@ class FieldTest {
     void is_personal_as_soon_as_one_part_is() {
       assertTrue(HOUSEHOLD.personal());
       Field dates =
-          new Field(
-              "dates",
-              "Which days?",
-              Optional.empty(),
-              FieldKind.GROUP,
-              List.of(),
-              false,
-              Optional.empty(),
-              false,
-              List.of(new GroupSubfield(BORN, true)),
-              false);
+          RecordCopy.with(
+              HOUSEHOLD,
+              Map.of("personal", false, "parts", List.of(new GroupSubfield(BORN, true))));
       assertFalse(dates.personal());
     }
   }

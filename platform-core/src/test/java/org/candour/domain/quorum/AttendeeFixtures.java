@@ -1,6 +1,7 @@
 package org.candour.domain.quorum;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.SeatTerms;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.RecordCopy;
 
 /**
  * Factory methods for test attendees. By default an attendee is a member in their own agency's
@@ -34,17 +36,7 @@ public final class AttendeeFixtures {
 
   public static Attendee inSeat(String seat, String... seatTags) {
     Attendee attendee = member(seat);
-    return new Attendee(
-        attendee.person(),
-        attendee.agency(),
-        attendee.agencyTags(),
-        attendee.posts(),
-        attendee.seat(),
-        Set.of(seatTags),
-        attendee.as(),
-        attendee.mode(),
-        attendee.shownAs(),
-        attendee.terms());
+    return RecordCopy.with(attendee, "seatTags", Set.of(seatTags));
   }
 
   public static Attendee guest(String name, AttendanceClass attendanceClass) {
@@ -66,23 +58,14 @@ public final class AttendeeFixtures {
   }
 
   static Attendee holding(String post, Attendee attendee) {
-    return new Attendee(
-        attendee.person(),
-        attendee.agency(),
-        attendee.agencyTags(),
-        Set.of(post),
-        attendee.seat(),
-        attendee.seatTags(),
-        attendee.as(),
-        attendee.mode(),
-        attendee.shownAs(),
-        attendee.terms());
+    return RecordCopy.with(attendee, "posts", Set.of(post));
   }
 
   /** Copies the attendee with different seat terms. */
   public static Attendee onTerms(Attendee attendee, int places, boolean counts, boolean votes) {
-    return terms(
+    return RecordCopy.with(
         attendee,
+        "terms",
         new SeatTerms(attendee.terms().name(), attendee.terms().agency(), places, counts, votes));
   }
 
@@ -116,30 +99,7 @@ public final class AttendeeFixtures {
       String name,
       AttendanceClass attendanceClass,
       MeetingMode mode) {
-    return new Attendee(
-        person,
-        attendee.agency(),
-        attendee.agencyTags(),
-        attendee.posts(),
-        attendee.seat(),
-        attendee.seatTags(),
-        attendanceClass,
-        mode,
-        name,
-        attendee.terms());
-  }
-
-  private static Attendee terms(Attendee attendee, SeatTerms terms) {
-    return new Attendee(
-        attendee.person(),
-        attendee.agency(),
-        attendee.agencyTags(),
-        attendee.posts(),
-        attendee.seat(),
-        attendee.seatTags(),
-        attendee.as(),
-        attendee.mode(),
-        attendee.shownAs(),
-        terms);
+    return RecordCopy.with(
+        attendee, Map.of("person", person, "as", attendanceClass, "mode", mode, "shownAs", name));
   }
 }

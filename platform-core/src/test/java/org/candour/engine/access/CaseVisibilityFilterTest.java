@@ -15,7 +15,6 @@ import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -30,6 +29,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.PeopleFixtures;
+import org.candour.engine.RecordCopy;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -53,23 +53,13 @@ public class CaseVisibilityFilterTest {
 
   private static ReviewType blind() {
     ReviewType reviewType = PathwayFixtures.rapidReview(10);
-    return new ReviewType(
-        reviewType.id(),
-        reviewType.name(),
-        reviewType.concept(),
-        reviewType.rule(),
-        reviewType.onlyWhen(),
-        reviewType.tests(),
-        reviewType.referral(),
-        List.of(view("council-view", PathwayFixtures.DIRECTOR), view("police-view", POLICE)),
-        List.of(),
-        Optional.empty(),
-        Map.of("council-view", Set.of("police-view"), "police-view", Set.of("council-view")),
-        Optional.empty(),
-        Map.of(),
-        Optional.empty(),
-        Optional.empty(),
-        List.of());
+    return RecordCopy.with(
+        reviewType,
+        Map.of(
+            "steps",
+            List.of(view("council-view", PathwayFixtures.DIRECTOR), view("police-view", POLICE)),
+            "blind",
+            Map.of("council-view", Set.of("police-view"), "police-view", Set.of("council-view"))));
   }
 
   private static Step view(String id, Owner owner) {
@@ -162,15 +152,8 @@ public class CaseVisibilityFilterTest {
           said.by(PeopleFixtures.MANAGER)
               .does(
                   new Recommended("recommendation-1", "r1", Optional.of("council-view"), text),
-                  new ActionAgreed(
-                      "action-1",
-                      "r1",
-                      Optional.empty(),
-                      Optional.of("recommendation-1"),
-                      "police",
-                      Optional.empty(),
-                      day("Tue 31 Mar 2026"),
-                      Map.of(ActionAgreed.TEXT, new Value.Text("Run a course."))));
+                  CaseScenario.action(
+                      "action-1", Optional.of("recommendation-1"), "police", "Run a course."));
       VisibleCase blind = seen(followed, PeopleFixtures.INSPECTOR);
       assertThat(blind.journal()).isEqualTo(police.journal());
       assertThat(blind.assessment().plan().isEmpty()).isTrue();

@@ -4,35 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.PolicyFixtures;
-import org.candour.config.calendar.BankHolidays;
-import org.candour.domain.body.Actor;
-import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.body.appointment.Appointments;
-import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.config.paths.CaseDriver;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.framework.Framework;
-import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
-import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.Engine;
-import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -81,11 +64,9 @@ class DayOrderTest {
               if they disagree: up
               options: { none: { name: Nothing more, closes: yes } }
       """;
-  private static final Instant NOW = Instant.parse("2026-03-02T10:00:00Z");
-  private static final PersonId MANAGER = new PersonId("manager");
 
-  private final Framework framework = read("born").framework().orElseThrow();
-  private final List<JournalEntry> journal = new ArrayList<>();
+  private final CaseDriver driver =
+      CaseDriver.of(read("born").framework().orElseThrow()).post("manager").by("manager");
 
   private static FrameworkReadResult read(String order) {
     return PolicyFixtures.read(TEXT.replace("ORDER", order));
@@ -96,43 +77,12 @@ class DayOrderTest {
         .orElseGet(() -> new Value.Moment(new OnDate(LocalDate.parse(text))));
   }
 
-  private Ruling submit(JournalEvent... events) {
-    CaseFile caseFile =
-        new CaseFile(
-            JournalSubject.ofCase("case-1"),
-            journal,
-            new FrameworkHistory(List.of(framework)),
-            BankHolidays.of("england-and-wales"),
-            new Appointments(
-                List.of(
-                    new Appointment(
-                        MANAGER,
-                        "council",
-                        new HoldsPost("manager"),
-                        framework.inForceFrom(),
-                        Optional.empty()))));
-    Ruling ruling =
-        Engine.validate(
-            caseFile,
-            new Proposal(
-                List.of(events),
-                new AtInstant(NOW),
-                NOW,
-                new Actor(MANAGER, "manager"),
-                EntryBasis.ACT,
-                Optional.empty()));
-    if (ruling instanceof Ruling.Admitted admitted) {
-      journal.addAll(admitted.entries());
-    }
-    return ruling;
-  }
-
   private Ruling facts(String... pairs) {
     Map<String, Value> facts = new java.util.HashMap<>();
     for (int i = 0; i < pairs.length; i += 2) {
       facts.put(pairs[i], date(pairs[i + 1]));
     }
-    return submit(new ReviewEvent.FactsRecorded(facts));
+    return driver.submit(new ReviewEvent.FactsRecorded(facts));
   }
 
   private static String refusal(Ruling ruling) {
@@ -141,7 +91,7 @@ class DayOrderTest {
 
   @Test
   void are_refused_at_the_field_where_the_framework_sets_it() {
-    submit(new ReviewEvent.CaseOpened("ES-1"));
+    driver.submit(new ReviewEvent.CaseOpened("ES-1"));
     String wrong = "“Day of death” cannot be before “Date of birth”.";
     assertEquals(wrong, refusal(facts("born", "2019-03-04", "died-on", "2018-03-04")));
     assertInstanceOf(Ruling.Admitted.class, facts("born", "2019-03-04"));
@@ -153,27 +103,29 @@ class DayOrderTest {
 
   @Test
   void are_refused_in_a_correction_of_a_recorded_fact() {
-    submit(new ReviewEvent.CaseOpened("ES-1"));
+    driver.submit(new ReviewEvent.CaseOpened("ES-1"));
     facts("born", "2019-03-04");
     facts("born", "2019-03-05", "died-on", "2020-01-01");
-    Ruling older = submit(new CorrectionEvent.Corrected(2, "born", Map.of("born", date("2021"))));
+    Ruling older =
+        driver.submit(new CorrectionEvent.Corrected(2, "born", Map.of("born", date("2021"))));
     assertInstanceOf(Ruling.Admitted.class, older);
     assertEquals(
         "“Day of death” cannot be before “Date of birth”.",
-        refusal(submit(new CorrectionEvent.Corrected(3, "born", Map.of("born", date("2021"))))));
+        refusal(
+            driver.submit(new CorrectionEvent.Corrected(3, "born", Map.of("born", date("2021"))))));
   }
 
   @Test
   void are_flagged_where_only_an_age_is_tested_on_that_day() {
-    submit(new ReviewEvent.CaseOpened("ES-1"));
+    driver.submit(new ReviewEvent.CaseOpened("ES-1"));
     assertInstanceOf(Ruling.Admitted.class, facts("born", "2019-03-04", "harmed-on", "2019-01-02"));
-    List<EntryFlag> marks = journal.get(1).verdict().marks();
+    List<EntryFlag> marks = driver.journal().get(1).verdict().marks();
     assertEquals(
         List.of("“Day of the harm” cannot be before “Date of birth”. Check both dates."),
         marks.stream().map(EntryFlag::says).toList());
-    assertTrue(journal.get(1).verdict().effective());
+    assertTrue(driver.journal().get(1).verdict().effective());
     facts("harmed-on", "2019");
-    assertEquals(List.of(), journal.get(2).verdict().marks());
+    assertEquals(List.of(), driver.journal().get(2).verdict().marks());
   }
 
   @Test

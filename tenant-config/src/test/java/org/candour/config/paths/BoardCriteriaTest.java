@@ -7,26 +7,21 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.config.PolicyFixtures;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.AtInstant;
-import org.candour.engine.Engine;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.underway.PastWork;
 import org.candour.engine.underway.PastWorkRecorder;
 import org.candour.engine.underway.UnderWayCase;
 import org.candour.engine.underway.UnderWayOutline;
-import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.DisplayName;
@@ -109,23 +104,13 @@ class BoardCriteriaTest {
     driver.refers("adult-review", "council", MET, Map.of());
     JournalEvent decision = decision("adult-review", Map.of());
 
-    Ruling released =
-        Engine.validate(
-            driver.caseFile(),
-            new Proposal(
-                List.of(decision),
-                new AtInstant(driver.now()),
-                driver.now(),
-                new Actor(new PersonId(MANAGER), "Manager"),
-                EntryBasis.ACT,
-                Optional.empty(),
-                Strictness.STRICT,
-                false));
+    assertThat(driver.refused(decision)).contains("NA-A-01");
+
+    Ruling released = driver.checked(Strictness.STRICT).submit(decision);
 
     assertThat(((Ruling.Admitted) released).entries().get(0).verdict().marks())
         .filteredOn(flag -> flag.kind() == EntryFlag.Kind.GAP)
         .hasSize(MET.size());
-    assertThat(driver.refused(decision)).contains("NA-A-01");
   }
 
   @Test

@@ -61,9 +61,10 @@ import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
+import org.candour.engine.validation.Strictness;
 
 /** Drives one fictional case through a bundled framework, entry by entry, as its users would. */
-final class CaseDriver {
+public final class CaseDriver {
   static final String REVIEW = "review-1";
   private static final WorkingCalendar CALENDAR = BankHolidays.of("england-and-wales");
   private static final LocalDate LONG_AGO = LocalDate.of(2010, 1, 1);
@@ -77,6 +78,7 @@ final class CaseDriver {
   private EntryBasis basis = EntryBasis.ACT;
   private Optional<String> why = Optional.empty();
   private Optional<EventTime> happened = Optional.empty();
+  private Strictness strictness = Strictness.FULL;
   private int items;
 
   private CaseDriver(Framework framework) {
@@ -87,12 +89,12 @@ final class CaseDriver {
     return of(BundledFrameworks.framework(new PartnershipId(partnership)));
   }
 
-  static CaseDriver of(Framework framework) {
+  public static CaseDriver of(Framework framework) {
     return new CaseDriver(framework);
   }
 
   /** Appoints a holder to each post. The person's id is the post's id. */
-  CaseDriver post(String... posts) {
+  public CaseDriver post(String... posts) {
     for (String post : posts) {
       String agency = framework.posts().get(post).agency().orElse("the-team");
       appointments.add(
@@ -109,7 +111,7 @@ final class CaseDriver {
     return this;
   }
 
-  CaseDriver worksFor(String person, String agency) {
+  public CaseDriver worksFor(String person, String agency) {
     appointments.add(
         new Appointment(
             new PersonId(person), agency, new WorksFor(agency), LONG_AGO, Optional.empty()));
@@ -117,7 +119,7 @@ final class CaseDriver {
   }
 
   /** Sets the clock to nine in the morning on this day. */
-  CaseDriver on(String day) {
+  public CaseDriver on(String day) {
     now = LocalDate.parse(day).atTime(LocalTime.of(9, 0)).atZone(LondonTime.LONDON).toInstant();
     return this;
   }
@@ -129,11 +131,12 @@ final class CaseDriver {
   }
 
   /** Sets the acting user. */
-  CaseDriver by(String person) {
+  public CaseDriver by(String person) {
     personId = new PersonId(person);
     basis = EntryBasis.ACT;
     why = Optional.empty();
     happened = Optional.empty();
+    strictness = Strictness.FULL;
     return this;
   }
 
@@ -141,6 +144,12 @@ final class CaseDriver {
   CaseDriver reporting(String day) {
     basis = EntryBasis.REPORT;
     happened = Optional.of(new OnDate(LocalDate.parse(day)));
+    return this;
+  }
+
+  /** Makes the acting user a client of an API version that is checked this strictly. */
+  public CaseDriver checked(Strictness as) {
+    strictness = as;
     return this;
   }
 
@@ -156,10 +165,12 @@ final class CaseDriver {
         now,
         new Actor(personId, "somebody"),
         basis,
-        why);
+        why,
+        strictness,
+        false);
   }
 
-  CaseFile caseFile() {
+  public CaseFile caseFile() {
     return new CaseFile(
         JournalSubject.ofCase("case"),
         journal,
@@ -173,7 +184,7 @@ final class CaseDriver {
   }
 
   /** Submits the events to the engine and appends them if they are accepted. */
-  Ruling submit(JournalEvent... events) {
+  public Ruling submit(JournalEvent... events) {
     Ruling ruling = Engine.validate(caseFile(), proposal(List.of(events)));
     if (ruling instanceof Ruling.Admitted admitted) {
       journal.addAll(admitted.entries());
@@ -355,7 +366,7 @@ final class CaseDriver {
     return new DecisionEvent.EndorsementGiven(REVIEW, step, outcome, answers);
   }
 
-  Assessment assessment() {
+  public Assessment assessment() {
     return Engine.assess(caseFile(), now, now);
   }
 
@@ -385,7 +396,7 @@ final class CaseDriver {
     return now;
   }
 
-  List<JournalEntry> journal() {
+  public List<JournalEntry> journal() {
     return journal;
   }
 

@@ -2,19 +2,11 @@ package org.candour.config.paths;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.config.PolicyFixtures;
-import org.candour.domain.body.Actor;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.AtInstant;
-import org.candour.engine.Engine;
-import org.candour.engine.validation.Proposal;
-import org.candour.engine.validation.Ruling;
 import org.candour.engine.validation.Strictness;
 
 /** A small framework with every list key, and a case under it that has been decided. */
@@ -84,19 +76,8 @@ final class ListsCase {
 
   /** Submits an event as a client of an older API version would, and returns its flags. */
   static List<EntryFlag.Kind> fromOlderClient(CaseDriver c, String by, JournalEvent event) {
-    Proposal proposal =
-        new Proposal(
-            List.of(event),
-            new AtInstant(c.now()),
-            c.now(),
-            new Actor(new PersonId(by), by),
-            EntryBasis.ACT,
-            Optional.empty(),
-            Strictness.LENIENT,
-            false);
-    JournalEntry entry =
-        ((Ruling.Admitted) Engine.validate(c.caseFile(), proposal)).entries().get(0);
-    c.journal().add(entry);
+    c.by(by).checked(Strictness.LENIENT).does(event).checked(Strictness.FULL);
+    JournalEntry entry = c.journal().get(c.journal().size() - 1);
     return entry.verdict().marks().stream().map(EntryFlag::kind).toList();
   }
 }

@@ -3,18 +3,11 @@ package org.candour.config.paths;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.paths.CaseDriver.text;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.body.Actor;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.AtInstant;
-import org.candour.engine.Engine;
-import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.DisplayName;
@@ -40,18 +33,7 @@ class UnlessHeardTest {
         difference.decides(
             "lsp", meeting, "decision", "decided", Map.of("decided", text("It stands.")));
 
-    Ruling ruling =
-        Engine.validate(
-            difference.caseFile(),
-            new Proposal(
-                List.of(decision),
-                new AtInstant(difference.now()),
-                difference.now(),
-                new Actor(new PersonId("mk-together-team"), "somebody"),
-                EntryBasis.ACT,
-                Optional.empty(),
-                strictness,
-                false));
+    Ruling ruling = difference.checked(strictness).submit(decision);
 
     if (strictness.includes(Strictness.RELEASE_1_1)) {
       assertThat(((Ruling.Refused) ruling).reasons())

@@ -83,15 +83,9 @@ class EarliestDatesTest {
     entries.replaceAll(
         entry ->
             entry.event() instanceof ReviewEvent.FactsRecorded facts
-                ? new JournalEntry(
-                    entry.subject(),
-                    entry.sequence(),
-                    entry.metadata(),
-                    earlier(facts, days),
-                    entry.verdict())
+                ? entry.withEvent(earlier(facts, days))
                 : entry);
-    return new CaseFile(
-        file.subject(), entries, file.frameworks(), file.calendar(), file.appointments());
+    return file.withJournal(entries);
   }
 
   private static ReviewEvent.FactsRecorded earlier(ReviewEvent.FactsRecorded facts, int days) {

@@ -219,8 +219,7 @@ class StatutoryNoticeTest {
     List<JournalEntry> entries = new ArrayList<>(file.journal());
     entries.addAll(((Ruling.Admitted) ruling).entries());
     assertThat(entries).allMatch(JournalEntry::effective);
-    return new CaseFile(
-        file.subject(), entries, file.frameworks(), file.calendar(), file.appointments());
+    return file.withJournal(entries);
   }
 
   private static Assessment assess(CaseFile file) {

@@ -20,6 +20,7 @@ import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.candour.web.meetings.sitting.MeetingPages;
@@ -125,29 +126,13 @@ class MeetingPageFactoryTest {
             new Challenge(
                 entry, Optional.empty(), "Why was <housing> not asked?", Optional.empty(), false),
             true);
-    return MeetingViewFixture.of(
-        meetingView.caller(),
-        meetingView.framework(),
-        meetingView.status(),
-        meetingView.seats(),
-        meetingView.maySit(),
-        Map.of(
-            "case",
-            new MeetingView.CaseLabel(
-                label.reference(),
-                label.title(),
-                label.options(),
-                label.stepName(),
-                true,
-                List.of(challenge),
-                List.of())),
-        meetingView.names(),
-        meetingView.history(),
-        meetingView.tag(),
-        meetingView.agenda(),
-        Optional.of("Saturday"),
-        true,
-        Map.of(meetingView.status().items().get(0).item(), List.of("Somebody <says> otherwise.")));
+    return MeetingViewFixture.about(
+        RecordCopy.with(
+            RecordCopy.with(meetingView, "closed", Optional.of("Saturday")),
+            "permissions",
+            new MeetingView.Permissions(true, true, false)),
+        RecordCopy.with(label, "challenges", List.of(challenge)),
+        "Somebody <says> otherwise.");
   }
 
   @ParameterizedTest

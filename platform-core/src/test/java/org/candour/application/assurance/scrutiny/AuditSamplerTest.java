@@ -346,15 +346,12 @@ class AuditSamplerTest {
               .orElseThrow()
               .sequence();
       done(
-          later
-              .casework()
-              .cases()
-              .execute(
-                  later.user("ann"),
-                  moved,
-                  new CorrectionCommand.Correct(
-                      sequence, "happened", new Value.Moment(new OnDate(TODAY.minusDays(2)))),
-                  CommandOptions.now().withVersionTag(view.tag())));
+          later.attempt(
+              "ann",
+              moved,
+              new CorrectionCommand.Correct(
+                  sequence, "happened", new Value.Moment(new OnDate(TODAY.minusDays(2)))),
+              CommandOptions.now().withVersionTag(view.tag())));
       SampleView seen = later.sees("sue", drawn);
       assertEquals(Optional.of(new SampleView.Repeated(false, 2, 0, 1)), seen.repeated());
       assertEquals(3, seen.cases().size(), "what was drawn was drawn");

@@ -133,14 +133,7 @@ class FamilyTest {
   void keeps_every_detail_out_of_the_hash_chain_so_that_it_can_be_erased(TestStore db) {
     Scenario scenario = Scenario.on(db);
     JournalEntry added =
-        scenario
-            .fixture()
-            .casework()
-            .cases()
-            .view(scenario.user(), scenario.referred().reference())
-            .orElseThrow()
-            .history()
-            .get(4);
+        scenario.fixture().view("ann", scenario.referred().reference()).history().get(4);
     assertThat(added.event().answers().values())
         .hasSize(6)
         .allMatch(Value.Personal.class::isInstance);

@@ -17,7 +17,6 @@ import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.cases.overview.CaseOverviewService;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.TenantUser;
@@ -112,14 +111,7 @@ class NoteServiceTest {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     saves(at, "a", "Ring the school.", Optional.of(TUESDAY), false);
     TenantUser ann = db.user("ann");
-    done(
-        at.casework()
-            .access()
-            .execute(
-                ann,
-                at.reference(),
-                new AccessCommand.DeclareConflict(ann.person(), "I know the family."),
-                CommandOptions.now()));
+    at.changeAccess("ann", at.reference(), Commands.conflict("ann", "I know the family."));
     assertEquals(List.of(), texts(at, "ann"));
     assertThat(besideHistory(at, "ann")).isEmpty();
     assertEquals(List.of(), at.casework().notes().tasks(ann));

@@ -209,17 +209,7 @@ class ReturnsTest {
     assertInstanceOf(Outcome.Refused.class, asked.withdraws("officer"));
     CaseCommand fromHistory =
         Commands.withdraw(asked.seenBy("officer").orElseThrow().sent().orElseThrow().sequence());
-    assertThat(
-            asked
-                .panel()
-                .casework()
-                .cases()
-                .execute(
-                    asked.panel().user("officer"),
-                    asked.reference(),
-                    fromHistory,
-                    CommandOptions.now())
-                .toString())
+    assertThat(asked.panel().attempt("officer", asked.reference(), fromHistory).toString())
         .contains("the decision-makers read it");
   }
 
@@ -265,17 +255,7 @@ class ReturnsTest {
     Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "Alex", 0));
     done(asked.sends("officer", "return", Map.of("note", 1)));
-    long sent =
-        db.get(
-                tx ->
-                    tx.journals()
-                        .of(
-                            db.here(),
-                            tx.cases()
-                                .byReference(db.here(), asked.reference())
-                                .orElseThrow()
-                                .id()))
-            .size();
+    long sent = asked.seenBy("officer").orElseThrow().sent().orElseThrow().sequence();
     done(asked.withdraws("officer"));
     assertThat(asked.textsFor("officer")).containsExactly("Alex");
     asked
@@ -357,21 +337,13 @@ class ReturnsTest {
             Map.of(),
             Optional.of("Look at March first."),
             Map.of("police", before.day().orElseThrow().minusDays(1)));
-    Outcome<?> bare =
-        asked
-            .panel()
-            .casework()
-            .cases()
-            .execute(
-                asked.panel().user("manager"), asked.reference(), earlier, CommandOptions.now());
+    Outcome<?> bare = asked.panel().attempt("manager", asked.reference(), earlier);
     assertInstanceOf(Outcome.Refused.class, bare, "a reason is asked for");
     done(
         asked
             .panel()
-            .casework()
-            .cases()
-            .execute(
-                asked.panel().user("manager"),
+            .attempt(
+                "manager",
                 asked.reference(),
                 earlier,
                 Commands.because("The panel meets that day.")));

@@ -6,6 +6,7 @@ import static org.candour.application.PanelFixture.done;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.AppointmentCommand;
@@ -20,6 +21,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.RecordCopy;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -112,21 +114,15 @@ class SharedJournalCacheTest {
   }
 
   private static StoredEntry repeated(StoredEntry last) {
-    return new StoredEntry(
-        last.subject(),
-        last.subjectKind(),
-        last.sequence() + 1,
-        last.kind(),
-        last.format(),
-        last.happenedFrom(),
-        last.happenedDay(),
-        last.recorded(),
-        last.person(),
-        last.framework(),
-        last.calendar(),
-        last.content(),
-        last.hash(),
-        last.hash().sha256());
+    return RecordCopy.with(
+        last,
+        Map.of(
+            "sequence",
+            last.sequence() + 1,
+            "previous",
+            last.hash(),
+            "hash",
+            last.hash().sha256()));
   }
 
   @Test

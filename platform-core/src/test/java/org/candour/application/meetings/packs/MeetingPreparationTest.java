@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.candour.application.Casework;
+import org.candour.application.CaseworkFixture;
 import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseView;
@@ -19,7 +20,6 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PackCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 class MeetingPreparationTest {
 
   /** A case referred today, on the agenda of a meeting next week. */
-  private static final class Fixture {
+  private static final class Fixture implements CaseworkFixture {
     final PanelFixture panel;
     final ReferenceDataCache cache;
     final Casework casework;
@@ -65,10 +65,7 @@ class MeetingPreparationTest {
       casework = new Casework(db.store(), cache, panel::now);
       packs = new PackService(db.store(), cache, panel::now, FILES, new PackWorkTrigger());
       manager = panel.user("manager");
-      ReferralCommand.Refer referral = Commands.refer("police", "Alex fell.");
-      reference =
-          done(casework.cases().refer(panel.user("officer"), referral, CommandOptions.now()))
-              .reference();
+      reference = refer("officer", Commands.refer("police", "Alex fell."));
       MeetingView booked =
           done(
               casework
@@ -82,17 +79,22 @@ class MeetingPreparationTest {
       meeting = new PackTarget.OfMeeting("panel", booked.status().meeting());
     }
 
+    @Override
+    public TestStore db() {
+      return panel.db();
+    }
+
+    @Override
+    public Casework casework() {
+      return casework;
+    }
+
     Outcome<CaseView> record(String step) {
-      return casework
-          .cases()
-          .execute(manager, reference, Commands.doStep(step), CommandOptions.now());
+      return attempt("manager", reference, Commands.doStep(step));
     }
 
     StepStatus.State state(String step) {
-      return casework
-          .cases()
-          .view(manager, reference)
-          .orElseThrow()
+      return view("manager", reference)
           .assessment()
           .review("review-1")
           .flatMap(review -> review.step(step))
@@ -166,7 +168,7 @@ class MeetingPreparationTest {
         .as("the record of sending it is no late paper")
         .isZero();
 
-    assertThat(at.casework.cases().view(at.manager, at.reference).orElseThrow().history())
+    assertThat(at.view("manager", at.reference).history())
         .anyMatch(
             entry -> new Value.YesNo(true).equals(entry.event().answers().get("has-referral")));
   }
@@ -232,14 +234,7 @@ class MeetingPreparationTest {
   void sending_completes_the_task_and_emails_each_reader_once(TestStore db) {
     Fixture at = new Fixture(db, Northshire.preparingMeetings());
     done(at.record("request"));
-    done(
-        at.casework
-            .access()
-            .execute(
-                at.manager,
-                at.reference,
-                Commands.conflict("nurse", "An aunt."),
-                CommandOptions.now()));
+    at.changeAccess("manager", at.reference, Commands.conflict("nurse", "An aunt."));
 
     PackDispatch sent = done(at.send(at.manager));
     assertThat(sent.status().sent()).contains(at.panel.now());
@@ -260,19 +255,8 @@ class MeetingPreparationTest {
     done(at.send(at.manager));
     assertThat(at.emailsAboutPapers()).isEmpty();
 
-    done(
-        at.casework
-            .cases()
-            .execute(
-                at.manager, at.reference, Commands.nameAgencies("police"), CommandOptions.now()));
-    done(
-        at.casework
-            .cases()
-            .execute(
-                at.panel.user("officer"),
-                at.reference,
-                Commands.sendReturn("police", "Seen twice."),
-                CommandOptions.now()));
+    at.onCase("manager", at.reference, Commands.nameAgencies("police"));
+    at.onCase("officer", at.reference, Commands.sendReturn("police", "Seen twice."));
     at.createPack();
     done(at.send(at.manager));
     assertThat(at.emailsAboutPapers())
@@ -285,14 +269,8 @@ class MeetingPreparationTest {
 
     TenantUser director = at.panel.user("director");
     assertThat(at.packs.view(director, at.meeting, 1).toString()).contains(at.reference);
-    done(
-        at.casework
-            .access()
-            .execute(
-                at.manager,
-                at.reference,
-                new AccessCommand.DeclareConflict(director.person(), "An aunt."),
-                CommandOptions.now()));
+    at.changeAccess(
+        "manager", at.reference, new AccessCommand.DeclareConflict(director.person(), "An aunt."));
     assertThat(at.packs.view(director, at.meeting, 1).toString())
         .doesNotContain(at.reference, "Alex");
   }
@@ -317,14 +295,7 @@ class MeetingPreparationTest {
         user -> at.casework.meetings().view(user, "panel", at.meeting.meeting()).orElseThrow();
     assertThat(view.apply(at.manager).undeclaredCases(nurse)).containsExactly(at.reference);
     assertThat(view.apply(at.panel.user("officer")).undeclaredCases(nurse)).isEmpty();
-    done(
-        at.casework
-            .access()
-            .execute(
-                at.panel.user("nurse"),
-                at.reference,
-                new AccessCommand.Declare(nurse, Set.of("no-conflict")),
-                CommandOptions.now()));
+    at.changeAccess("nurse", at.reference, new AccessCommand.Declare(nurse, Set.of("no-conflict")));
     assertThat(view.apply(at.manager).undeclaredCases(nurse)).isEmpty();
   }
 }

@@ -137,19 +137,12 @@ class PackServiceTest {
     void grantsAccess(String name) {
       PersonId person = panel.user(name).person();
       AccessService access = panel.casework().access();
-      done(
-          access.execute(
-              panel.user("manager"),
-              reference,
-              new AccessCommand.EndPart(person, "council"),
-              CommandOptions.now()));
+      panel.changeAccess("manager", reference, new AccessCommand.EndPart(person, "council"));
       done(access.requestAccess(panel.user(name), reference, "An audit.", CommandOptions.now()));
-      done(
-          access.execute(
-              panel.user("manager"),
-              reference,
-              new AccessCommand.GiveAccess(person, LondonTime.dayOf(panel.now()).plusDays(7)),
-              CommandOptions.now()));
+      panel.changeAccess(
+          "manager",
+          reference,
+          new AccessCommand.GiveAccess(person, LondonTime.dayOf(panel.now()).plusDays(7)));
     }
 
     PackService service() {
@@ -519,16 +512,12 @@ class PackServiceTest {
     assertEquals("", ground.part("manager", "The referral").note());
     String key = ground.part("manager", "The referral").key();
     long sequence = Long.parseLong(key.substring(key.indexOf('/') + 1));
-    done(
-        ground
-            .panel()
-            .casework()
-            .cases()
-            .execute(
-                ground.panel().user("manager"),
-                ground.reference(),
-                Commands.erase(sequence, "summary", "The family asked."),
-                CommandOptions.now()));
+    ground
+        .panel()
+        .onCase(
+            "manager",
+            ground.reference(),
+            Commands.erase(sequence, "summary", "The family asked."));
     assertTrue(ground.seenBy("manager", 1).file().isEmpty(), "no file repeats it");
     assertEquals("Ask about the fall.", ground.part("nurse", "The referral").note());
     assertFalse(ground.text("manager", 1, 1, 99).contains("A fall."));

@@ -176,14 +176,7 @@ class MailTest {
     PanelFixture panel = withEmailAddresses(db, "manager", "director");
     String reference = referred(panel, NOW);
     panel.onCase("manager", reference, Commands.doStep("request"));
-    done(
-        casework(panel, NOW)
-            .access()
-            .execute(
-                panel.user("manager"),
-                reference,
-                Commands.conflict("director", "An aunt."),
-                CommandOptions.now()));
+    panel.changeAccess("manager", reference, Commands.conflict("director", "An aunt."));
     assertThat(lines(sent(panel, minutes(3))))
         .singleElement()
         .asString()
@@ -239,14 +232,11 @@ class MailTest {
         .endsWith(request.from(), "Telephone: 01632 960 001");
     assertFalse(asked.toString().contains("Alex"));
 
-    done(
-        casework(panel, minutes(10))
-            .cases()
-            .execute(
-                panel.user("manager"),
-                reference,
-                new AgencyCommand.RemindAgencies("review-1", "returns", Set.of("police")),
-                CommandOptions.now()));
+    new PanelFixture(db, minutes(10))
+        .onCase(
+            "manager",
+            reference,
+            new AgencyCommand.RemindAgencies("review-1", "returns", Set.of("police")));
     assertEquals(
         List.of("officer: Reminder: your return is due on 27 January (case)"),
         lines(sent(panel, minutes(13))));
@@ -429,14 +419,8 @@ class MailTest {
     assertEquals(
         List.of("clerk: Overdue since 27 January: Complete action 1 (case)"),
         lines(sent(panel, after.plusSeconds(600))));
-    done(
-        casework(panel, after.plusSeconds(900))
-            .cases()
-            .execute(
-                panel.user("manager"),
-                reference,
-                new ActionCommand.RemindActions(Set.of("action-1")),
-                CommandOptions.now()));
+    new PanelFixture(db, after.plusSeconds(900))
+        .onCase("manager", reference, new ActionCommand.RemindActions(Set.of("action-1")));
     assertEquals(
         List.of("clerk: Overdue since 27 January: Complete action 1 (case)"),
         lines(sent(panel, after.plusSeconds(1200))));

@@ -148,16 +148,12 @@ class FormDraftServiceTest {
     scenario.save(window("d-3"), REFERRAL, "A referral");
     assertThat(scenario.texts()).hasSize(3);
 
-    done(
-        scenario
-            .at()
-            .casework()
-            .access()
-            .execute(
-                scenario.ann(),
-                scenario.at().reference(),
-                new AccessCommand.DeclareConflict(scenario.ann().person(), "I know the family."),
-                CommandOptions.now()));
+    scenario
+        .at()
+        .changeAccess(
+            "ann",
+            scenario.at().reference(),
+            new AccessCommand.DeclareConflict(scenario.ann().person(), "I know the family."));
 
     assertThat(scenario.texts()).containsExactly("A referral");
     assertThat(scenario.save(window("d-4"), scenario.ofCase(), "More")).isFalse();

@@ -17,9 +17,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
@@ -197,15 +197,8 @@ class RefusalLogQueryTest {
     void without_the_reference_if_the_reader_cannot_access_the_case(TestStore db) {
       RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
       asked.does("ben", MORE_TIME, CommandOptions.now());
-      PersonId ann = new PersonId("ann");
-      asked
-          .casework()
-          .access()
-          .execute(
-              db.user("ben"),
-              asked.reference(),
-              new AccessCommand.DeclareConflict(ann, "They are related."),
-              CommandOptions.now());
+
+      asked.changeAccess("ben", asked.reference(), Commands.conflict("ann", "They are related."));
       RefusedCommandView view = page(asked, "ann", 1).orElseThrow().rows().get(0);
       assertEquals(Optional.empty(), view.reference());
       assertEquals("ben", view.name());

@@ -12,6 +12,7 @@ import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.write.chart.Chart;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.Northshire;
+import org.candour.engine.RecordCopy;
 import org.candour.engine.TestDates;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.StatutoryClock.Unit;
@@ -85,22 +86,9 @@ class TimelinessChartTest {
   }
 
   private static ReviewSummary decided(ReviewSummary review, LocalDate day) {
-    return new ReviewSummary(
-        review.subject(),
-        review.reference(),
-        review.review(),
-        review.kind(),
-        review.type(),
-        review.typeName(),
-        review.concept(),
-        RECEIVED,
-        Optional.of(new ReviewSummary.Decision("none", "None", Set.of(), Optional.of(day))),
-        review.limit(),
-        review.signedOff(),
-        review.published(),
-        review.ended(),
-        review.position(),
-        List.of(),
-        List.of());
+    return RecordCopy.with(
+        review,
+        "decision",
+        Optional.of(new ReviewSummary.Decision("none", "None", Set.of(), Optional.of(day))));
   }
 }

@@ -22,6 +22,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.Northshire;
+import org.candour.engine.RecordCopy;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.scrutiny.ReviewFigures;
@@ -242,28 +243,7 @@ class ComparisonTest {
             Set.of(),
             0,
             Map.of(Concern.OVERDUE, List.of(TODAY), Concern.DISSENT, List.of(row.received())));
-    List<ReviewSummary> rows =
-        List.of(
-            new ReviewSummary(
-                "",
-                "",
-                "",
-                row.kind(),
-                "",
-                "",
-                "kind",
-                row.received(),
-                row.decision(),
-                row.limit(),
-                row.signedOff(),
-                row.published(),
-                row.ended(),
-                row.position(),
-                List.of(),
-                List.of(),
-                Optional.of(conduct),
-                row.route(),
-                List.of()));
+    List<ReviewSummary> rows = List.of(RecordCopy.with(row, "conduct", Optional.of(conduct)));
 
     assertThat(
             Stream.of("2025", "2026")

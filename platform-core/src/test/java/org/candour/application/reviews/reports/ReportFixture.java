@@ -25,6 +25,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
+import org.candour.engine.RecordCopy;
 import org.candour.engine.documents.Gaps;
 import org.candour.persistence.TestStore;
 
@@ -62,25 +63,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
                 section("agencies", List.of(ReportTemplate.Listing.AGENCIES), List.of()),
                 section("deciders", List.of(ReportTemplate.Listing.DECISION_MAKERS), List.of())));
     return Northshire.version(
-        1,
-        LocalDate.of(2026, 1, 1),
-        new ReviewType(
-            plain.id(),
-            plain.name(),
-            plain.concept(),
-            plain.rule(),
-            plain.onlyWhen(),
-            plain.tests(),
-            plain.referral(),
-            plain.steps(),
-            plain.prohibits(),
-            plain.until(),
-            plain.blind(),
-            plain.otherwise(),
-            plain.mails(),
-            Optional.of(report),
-            Optional.empty(),
-            List.of()));
+        1, LocalDate.of(2026, 1, 1), RecordCopy.with(plain, "report", Optional.of(report)));
   }
 
   private static ReportTemplate.Section section(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,18 +18,17 @@ import org.candour.application.StubPolicyTextService;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReminderSchedule;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.StepMailSettings;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
+import org.candour.engine.PathwayFixtures;
+import org.candour.engine.RecordCopy;
 import org.candour.engine.RuleFixtures;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.StatementRecorder;
@@ -51,56 +51,10 @@ class ReminderScheduleTest {
     return new Reminder(days, true, List.of(who), ofThatAgency);
   }
 
-  /**
-   * Builds the fictional policy with this reminder schedule and a separate one for agency returns.
-   */
+  /** The fictional policy with this reminder schedule, and with these for single steps. */
   private static Framework policy(ReminderSchedule whole, Map<String, StepMailSettings> own) {
-    Framework framework = Northshire.FIRST;
-    ReviewType rapid = framework.reviews().get("rapid");
-    Map<String, ReviewType> reviews = new TreeMap<>(framework.reviews());
-    reviews.put(
-        rapid.id(),
-        new ReviewType(
-            rapid.id(),
-            rapid.name(),
-            rapid.concept(),
-            rapid.rule(),
-            rapid.onlyWhen(),
-            rapid.tests(),
-            rapid.referral(),
-            rapid.steps(),
-            rapid.prohibits(),
-            rapid.until(),
-            rapid.blind(),
-            rapid.otherwise(),
-            own,
-            Optional.empty(),
-            Optional.empty(),
-            List.of()));
-    return new Framework(
-        framework.edition(),
-        framework.dayCounting(),
-        framework.glossary(),
-        framework.structure(),
-        new Framework.Procedures(
-            framework.facts(),
-            reviews,
-            framework.ofCase(),
-            framework.escalationPaths(),
-            framework.papers()),
-        framework.rulebook(),
-        new Framework.Administration(
-            framework.access(),
-            framework.approvingPosts(),
-            whole,
-            framework.retention(),
-            LearningRules.DEFAULT));
-  }
-
-  private static void giveAddress(TestStore db, String person) {
-    PersonRow row =
-        new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org"));
-    db.savePerson(row);
+    ReviewType rapid = RecordCopy.with(PathwayFixtures.rapidReview(10), "mails", own);
+    return RecordCopy.with(Northshire.first(rapid), "administration.reminders", whole);
   }
 
   /** Asks the police for a return by 27 January. */
@@ -108,7 +62,7 @@ class ReminderScheduleTest {
     PanelFixture panel = PanelFixture.appointed(db);
     panel.holds("commissioner", "police");
     for (String person : List.of("officer", "nurse", "commissioner")) {
-      giveAddress(db, person);
+      db.giveAddress(person);
     }
     Casework first = new Casework(db.store(), cache, () -> TestStore.NOW);
     String reference =
@@ -145,10 +99,8 @@ class ReminderScheduleTest {
 
   private static List<String> sent(TestStore db, ReferenceDataCache cache, Instant when) {
     MailOutbox outbox = new MailOutbox(db.store(), cache, () -> when);
-    List<String> all = new java.util.ArrayList<>();
-    Optional<RenderedMail> next = outbox.next(db.here());
-    while (next.isPresent()) {
-      RenderedMail mail = next.get();
+    List<String> all = new ArrayList<>();
+    for (RenderedMail mail : db.deliver(outbox)) {
       mail.items().stream()
           .filter(
               item ->
@@ -156,8 +108,6 @@ class ReminderScheduleTest {
                       .matches(
                           ".*(your return|information request|Return what you hold).* \\(.+-\\d+\\)"))
           .forEach(item -> all.add(mail.person() + ": " + item.kind()));
-      outbox.markSent(mail);
-      next = outbox.next(db.here());
     }
     return all.stream().sorted().toList();
   }
@@ -207,7 +157,7 @@ class ReminderScheduleTest {
 
     for (int number = 0; number < 10; number++) {
       panel.appoint("colleague-" + number, "police", "post", Optional.of("officer"));
-      giveAddress(db, "colleague-" + number);
+      db.giveAddress("colleague-" + number);
     }
     ReferenceDataCache cache = new ReferenceDataCache(texts);
     List<String> many = queriesOfReminders(db, cache, dayBefore);

@@ -3,23 +3,20 @@ package org.candour.application.work.worklist;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Commands;
+import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.store.AppointmentRowFixture;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -91,23 +88,7 @@ class CaseSearchTest {
   void no_user_without_access(TestStore db) {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     refer(at, "Zoë O’Brien", "She fell down the stairs.");
-    PersonId officer = new PersonId("officer");
-    db.run(
-        tx -> {
-          tx.appointments().upsertPerson(db.here(), new PersonRow(officer, "An officer"));
-          tx.appointments()
-              .appoint(
-                  db.here(),
-                  AppointmentRowFixture.of(
-                      TestStore.id(),
-                      officer,
-                      "police",
-                      "agency",
-                      Optional.empty(),
-                      Optional.empty(),
-                      LocalDate.of(2026, 1, 1),
-                      Optional.empty()));
-        });
+    new PanelFixture(db, TestStore.NOW).appoint("officer", "police", "agency", Optional.empty());
     assertEquals(List.of(), found(at, "officer", "zoe"));
     assertEquals(List.of(), found(at, "officer", "stairs"));
     Facts facts = new Facts(Map.of("name", new Value.Text("zoe obrien")));
@@ -122,14 +103,7 @@ class CaseSearchTest {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     CaseView zoe = refer(at, "Zoë O’Brien", "She fell.");
     assertEquals(1, found(at, "ann", "zoe").size());
-    done(
-        at.casework()
-            .cases()
-            .execute(
-                db.user("ann"),
-                zoe.reference(),
-                Commands.erase(2, "name", "The family asked for it."),
-                CommandOptions.now().withVersionTag(zoe.tag())));
+    at.onCase("ann", zoe.reference(), Commands.erase(2, "name", "The family asked for it."));
     assertEquals(List.of(), found(at, "ann", "zoe"));
     assertEquals(
         "", db.get(tx -> tx.cases().byId(db.here(), zoe.id())).orElseThrow().about().serialise());

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -224,7 +224,7 @@ class WorkListTest {
   void merges_private_tasks_by_date_with_overdue_items_first(TestStore db) {
     TenantUser user = PanelFixture.manager(db, "manager");
     fill(db);
-    String reference = refer(db, user);
+    String reference = refer(db);
     LocalDate today = LocalDate.ofInstant(NOW, ZoneOffset.UTC);
     for (int days : List.of(-1, 3, 30)) {
       String id = "task" + days;
@@ -261,49 +261,27 @@ class WorkListTest {
     assertEquals(first, last);
   }
 
-  private static String refer(TestStore db, TenantUser user) {
-    return done(casework(db)
-            .cases()
-            .refer(user, PanelFixture.referral("council"), CommandOptions.now()))
-        .reference();
+  private static String refer(TestStore db) {
+    return new PanelFixture(db, NOW).refer("manager", PanelFixture.referral("council"));
   }
 
-  private static MeetingView call(TestStore db, TenantUser user, int hours) {
+  private static MeetingView call(TestStore db, int hours) {
     AtInstant starts = new AtInstant(NOW.plus(Duration.ofHours(hours)));
-    return done(
-        casework(db)
-            .meetings()
-            .call(user, "panel", starts, MeetingMode.IN_ROOM, CommandOptions.now()));
+    return done(new PanelFixture(db, NOW).book(starts));
   }
 
-  private static MeetingView list(TestStore db, TenantUser user, MeetingView at, String reference) {
-    CaseView view = casework(db).cases().view(user, reference).orElseThrow();
-    String step =
-        view.assessment().reviews().get(0).steps().stream()
-            .filter(s -> s.step().owner().code().equals("body:panel"))
-            .findFirst()
-            .orElseThrow()
-            .step()
-            .id();
-    return done(
-        casework(db)
-            .meetings()
-            .execute(
-                user,
-                "panel",
-                at.status().meeting(),
-                new AgendaCommand.ListItem(reference, "review-1", step),
-                CommandOptions.now()));
+  private static MeetingView list(TestStore db, MeetingView at, String reference) {
+    return new PanelFixture(db, NOW).execute(at.status().meeting(), Commands.listItem(reference));
   }
 
   @Test
   void query_once_for_the_meetings_of_a_case(TestStore db) {
     TenantUser user = PanelFixture.manager(db, "manager");
-    String reference = refer(db, user);
-    list(db, user, call(db, user, 7 * 24), reference);
+    String reference = refer(db);
+    list(db, call(db, 7 * 24), reference);
     int statementsForOne = ofCase(db, user, reference, 1);
-    list(db, user, call(db, user, 8 * 24), reference);
-    list(db, user, call(db, user, 9 * 24), reference);
+    list(db, call(db, 8 * 24), reference);
+    list(db, call(db, 9 * 24), reference);
     assertEquals(statementsForOne, ofCase(db, user, reference, 3));
   }
 
@@ -319,11 +297,11 @@ class WorkListTest {
   @Test
   void query_once_for_the_cases_of_a_meeting_and_read_and_log_each_journal(TestStore db) {
     TenantUser user = PanelFixture.manager(db, "manager");
-    MeetingView meeting = call(db, user, 7 * 24);
-    list(db, user, meeting, refer(db, user));
+    MeetingView meeting = call(db, 7 * 24);
+    list(db, meeting, refer(db));
     int statementsForOne = ofMeeting(db, user, meeting, 1);
-    list(db, user, meeting, refer(db, user));
-    list(db, user, meeting, refer(db, user));
+    list(db, meeting, refer(db));
+    list(db, meeting, refer(db));
     int journalValuesAndThatItWasRead = 3;
     assertEquals(
         statementsForOne + 2 * journalValuesAndThatItWasRead, ofMeeting(db, user, meeting, 3));
@@ -343,7 +321,7 @@ class WorkListTest {
   @Test
   void keep_an_attendee_present_when_a_change_of_attendance_is_refused(TestStore db) {
     TenantUser user = PanelFixture.manager(db, "manager");
-    MeetingView meeting = call(db, user, 0);
+    MeetingView meeting = call(db, 0);
     AttendanceCommand.Arrive asGuest =
         new AttendanceCommand.Arrive(
             MANAGER, AttendanceClass.IN_ATTENDANCE, MeetingMode.IN_ROOM, Optional.empty());
@@ -385,8 +363,8 @@ class WorkListTest {
   @Test
   void refuse_people_whom_the_partnership_does_not_know(TestStore db) {
     TenantUser user = PanelFixture.manager(db, "manager");
-    String reference = refer(db, user);
-    MeetingView meeting = list(db, user, call(db, user, 7 * 24), reference);
+    String reference = refer(db);
+    MeetingView meeting = list(db, call(db, 7 * 24), reference);
     PersonId nobody = new PersonId("A B <b>é");
     String item = meeting.status().items().get(0).item();
     for (MeetingCommand command :

@@ -24,6 +24,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.FlowErrors;
 import org.candour.web.common.form.FormData;
@@ -88,15 +89,8 @@ class SamplePagesTest {
 
   private static SampleView.Row withheldRow() {
     SampleView.Row row = row(7, 23);
-    return new SampleView.Row(
-        row.sequence(),
-        row.by(),
-        row.capacity(),
-        row.at(),
-        row.frame(),
-        Optional.empty(),
-        row.seed(),
-        Optional.empty());
+    return RecordCopy.with(
+        RecordCopy.with(row, "size", Optional.empty()), "population", Optional.empty());
   }
 
   private static SampleView withheld(int open) {

@@ -203,29 +203,9 @@ class DecisionAtMeetingTest {
     PersonId voter = meeting.status().items().get(0).sitting().present().get(0).person();
     MeetingView.CaseLabel label = meeting.cases().get("case");
     MeetingView undeclared =
-        MeetingViewFixture.of(
-            meeting.caller(),
-            meeting.framework(),
-            meeting.status(),
-            meeting.seats(),
-            meeting.maySit(),
-            Map.of(
-                "case",
-                new MeetingView.CaseLabel(
-                    kent.view().reference(),
-                    label.title(),
-                    label.options(),
-                    label.stepName(),
-                    true,
-                    List.of(),
-                    List.of(voter))),
-            Map.of(voter.value(), "Amara Cole"),
-            meeting.history(),
-            meeting.tag(),
-            meeting.agenda(),
-            Optional.empty(),
-            false,
-            Map.of());
+        MeetingViewFixture.about(
+            RecordCopy.with(meeting, "names", Map.of(voter.value(), "Amara Cole")),
+            RecordCopy.with(label, "undeclared", List.of(voter)));
     DecisionForm form =
         DecisionForm.of(
                 undeclared, meeting.status().items().get(0), kent.view(), CasePageFixture.NOW)
@@ -250,17 +230,8 @@ class DecisionAtMeetingTest {
             .orElseThrow();
     List<Attendee> present = new ArrayList<>(item.sitting().present());
     present.add(
-        new Attendee(
-            new PersonId("second"),
-            first.agency(),
-            first.agencyTags(),
-            first.posts(),
-            first.seat(),
-            first.seatTags(),
-            first.as(),
-            first.mode(),
-            "Sam Second",
-            first.terms()));
+        RecordCopy.with(
+            RecordCopy.with(first, "person", new PersonId("second")), "shownAs", "Sam Second"));
     DecisionForm form =
         DecisionForm.of(meeting, attendedBy(item, present), kent.view(), CasePageFixture.NOW)
             .orElseThrow();

@@ -4,7 +4,6 @@ import static org.candour.web.TestPageRenderer.flowOf;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
@@ -45,19 +44,7 @@ public final class MeetingPages {
   public static String html(BusinessView business, String item, FormData data) {
     MeetingView view =
         MeetingViewFixture.of(
-            business.caller(),
-            business.caller().framework(),
-            business.meeting(),
-            List.of(),
-            List.of(),
-            Map.of(),
-            Map.of(),
-            List.of(),
-            "tag",
-            List.of(),
-            Optional.empty(),
-            false,
-            Map.of());
+            business.caller(), business.meeting(), List.of(), List.of(), List.of(), List.of());
     return html(
         MeetingScreen.of(view, Optional.of(business), item, business.now()),
         data,
