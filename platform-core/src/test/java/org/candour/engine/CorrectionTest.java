@@ -500,19 +500,7 @@ class CorrectionTest {
     }
 
     @Test
-    void is_no_longer_reported_once_the_decision_is_made_again() {
-      CaseScenario anew =
-          decided
-              .by(PeopleFixtures.MANAGER)
-              .does(attendance(without(panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE))))
-              .by(PeopleFixtures.MANAGER)
-              .does(decides("review", fullPanel()));
-
-      assertEquals(List.of(), anew.assessment().findings());
-    }
-
-    @Test
-    void may_reveal_a_vote_by_an_absent_person_without_naming_them() {
+    void leaves_a_finding_without_names_until_the_decision_is_made_again() {
       CaseScenario corrected =
           decided
               .by(PeopleFixtures.MANAGER)
@@ -523,6 +511,10 @@ class CorrectionTest {
           .map(Reason::message)
           .isNotEmpty()
           .noneMatch(message -> message.contains(PeopleFixtures.INSPECTOR.value()));
+
+      CaseScenario anew = corrected.by(PeopleFixtures.MANAGER).does(decides("review", fullPanel()));
+
+      assertEquals(List.of(), anew.assessment().findings());
     }
   }
 

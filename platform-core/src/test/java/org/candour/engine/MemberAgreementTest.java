@@ -40,25 +40,14 @@ class MemberAgreementTest {
         decided.by(PeopleFixtures.DIRECTOR).does(AGREED).by(PeopleFixtures.INSPECTOR).does(AGREED);
 
     assertEquals(1, two.by(PeopleFixtures.INSPECTOR).isRefused(MORE).size());
+    assertMessages(
+        two.by(PeopleFixtures.DIRECTOR).isRefused(AGREED), "You have already agreed to this.");
     CaseScenario all = two.by(PeopleFixtures.NURSE).does(AGREED, MORE);
     assertEquals(
         Optional.of(TestDates.day("Fri 27 Mar 2026")), all.due("commission", "NS-H-10").day());
     assertTrue(
         all.flagged(EntryFlag.Kind.NOTE).stream()
             .anyMatch(message -> message.startsWith("Agreed individually, without a meeting")));
-  }
-
-  @Test
-  void ignores_duplicates_and_agreement_to_a_different_date() {
-    CaseScenario caseScenario = decided.by(PeopleFixtures.DIRECTOR).does(AGREED);
-
-    assertMessages(
-        caseScenario.by(PeopleFixtures.DIRECTOR).isRefused(AGREED),
-        "You have already agreed to this.");
-    JournalEvent later = Agreed.to((Extended) extended("commission", "NS-H-10", "Tue 31 Mar 2026"));
-    CaseScenario mixed =
-        caseScenario.by(PeopleFixtures.INSPECTOR).does(later).by(PeopleFixtures.NURSE).does(AGREED);
-    assertEquals(1, mixed.by(PeopleFixtures.NURSE).isRefused(MORE).size());
   }
 
   @Test

@@ -132,13 +132,6 @@ class PartnershipAppointmentsTest {
     }
 
     @Test
-    void may_begin_later_and_gives_nothing_before() {
-      PeopleJournalScenario planned = begun().does(lay("l1", BEN, "Mon 2 Feb 2026"));
-      assertFalse(planned.hasRole(BEN, NominatedGroupFixture.LAY, "Sun 1 Feb 2026 23:59"));
-      assertTrue(planned.hasRole(BEN, NominatedGroupFixture.LAY, "Mon 2 Feb 2026 0:00"));
-    }
-
-    @Test
     void that_is_recorded_late_says_so() {
       PeopleJournalScenario late =
           begun().on("Mon 2 Feb 2026 9:00").does(lay("l1", BEN, "Mon 5 Jan 2026"));

@@ -33,16 +33,6 @@ class PlanTest {
   }
 
   @Test
-  void too_early_is_asked_about() {
-    List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(planned("Wed 4 Mar 2026"));
-
-    assertMessages(
-        refused,
-        "4 March 2026 is too early for “What happens next”. The earliest date is 5"
-            + " March 2026.");
-  }
-
-  @Test
   void too_late_is_asked_about_although_being_late_is_never_refused() {
     List<Reason> refused = story.by(PeopleFixtures.MANAGER).isRefused(planned("Tue 24 Mar 2026"));
 

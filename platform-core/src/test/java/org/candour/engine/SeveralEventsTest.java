@@ -43,7 +43,7 @@ class SeveralEventsTest {
               .step());
 
   @Test
-  void runs_from_the_first_to_happen_whichever_it_is() {
+  void runs_from_the_first_to_happen_or_from_the_last_once_all_have() {
     CaseScenario caseScenario =
         story.on("Tue 3 Mar 2026 9:00").by(PeopleFixtures.DIRECTOR).does(done("other"));
     CaseScenario both =
@@ -51,14 +51,6 @@ class SeveralEventsTest {
 
     assertEquals(Optional.of(day("Tue 10 Mar 2026")), caseScenario.due("then", "NS-H-50").day());
     assertEquals(Optional.of(day("Tue 10 Mar 2026")), both.due("then", "NS-H-50").day());
-  }
-
-  @Test
-  void runs_from_the_last_only_once_all_have_happened() {
-    CaseScenario caseScenario =
-        story.on("Tue 3 Mar 2026 9:00").by(PeopleFixtures.DIRECTOR).does(done("other"));
-    CaseScenario both =
-        caseScenario.on("Thu 5 Mar 2026 9:00").by(PeopleFixtures.DIRECTOR).does(done("one"));
 
     assertEquals(StepDeadline.State.NOT_YET_RUNNING, caseScenario.due("then", "NS-H-51").state());
     assertEquals(Optional.of(day("Thu 12 Mar 2026")), both.due("then", "NS-H-51").day());

@@ -64,6 +64,13 @@ class CaseListTest {
       assertEquals(
           List.of(), found(db, new CaseFilter(List.of(), Optional.empty(), Optional.of(start))));
     }
+
+    CaseFilter letter = new CaseFilter(List.of(), Optional.empty(), Optional.of("é"));
+    assertEquals(
+        new PageOfCases(List.of(), 1, 0),
+        db.get(tx -> tx.cases().list(db.here(), TestStore.ALL, letter, 1)));
+    assertEquals(List.of(), found(db, of("é", "R-")));
+    assertEquals(List.of(), found(db, CaseFilter.status("é")));
   }
 
   @Test
@@ -75,17 +82,6 @@ class CaseListTest {
       assertEquals(Optional.empty(), db.get(tx -> tx.cases().byId(db.here(), asked)), asked);
       assertEquals(List.of(), db.get(tx -> tx.cases().atMeeting(db.here(), asked, asked)), asked);
     }
-  }
-
-  @Test
-  void finds_none_when_a_search_holds_a_letter_that_no_reference_has(TestStore db) {
-    db.openCase(db.here());
-    CaseFilter letter = new CaseFilter(List.of(), Optional.empty(), Optional.of("é"));
-    assertEquals(
-        new PageOfCases(List.of(), 1, 0),
-        db.get(tx -> tx.cases().list(db.here(), TestStore.ALL, letter, 1)));
-    assertEquals(List.of(), found(db, of("é", "R-")));
-    assertEquals(List.of(), found(db, CaseFilter.status("é")));
   }
 
   @Test

@@ -115,24 +115,20 @@ class DueDatesTest {
   }
 
   @Test
-  void is_empty_for_a_user_who_owes_nothing(TestStore db) {
+  void is_empty_for_a_user_who_owes_nothing_and_after_its_last_page(TestStore db) {
     replace(db, db.openCase(db.here()), List.of(due("a", 0)));
     DueFilter nobody = DueFilter.all().owedBy(Set.of());
     assertEquals(List.of(), db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, nobody, 1)));
     long count = db.get(tx -> tx.dueDates().count(db.here(), TestStore.ALL, nobody));
     assertEquals(0, count);
+
+    assertEquals(
+        List.of(), db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, DueFilter.all(), 9)));
   }
 
   private static DueRow owed(String owes, int hours) {
     Instant at = NOW.plus(Duration.ofHours(hours));
     return new DueRow(Optional.of("review"), "r", "scope", owes, 0, "1@" + at, at, "due");
-  }
-
-  @Test
-  void has_an_empty_page_after_its_last(TestStore db) {
-    replace(db, db.openCase(db.here()), List.of(due("a", 0)));
-    assertEquals(
-        List.of(), db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, DueFilter.all(), 9)));
   }
 
   /**
@@ -216,5 +212,15 @@ class DueDatesTest {
 
   private static List<DueRow> of(TestStore db, String id) {
     return db.get(tx -> tx.dueDates().of(db.here(), id));
+  }
+
+  @Test
+  void keeps_a_timestamp_after_january_2038(TestStore db) {
+    List<DueRow> rows = List.of(TestStore.due("a", Instant.parse("2051-07-14T09:15:00.123456Z")));
+    String id = db.openCase(db.here());
+
+    replace(db, id, rows);
+
+    assertEquals(rows, of(db, id));
   }
 }

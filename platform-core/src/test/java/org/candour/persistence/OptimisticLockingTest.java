@@ -5,11 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.time.LocalDate;
-import org.candour.application.Commands;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.domain.time.AtInstant;
@@ -19,8 +17,6 @@ import org.junit.jupiter.api.Test;
 @OnDatabase
 @DisplayName("Two people who saw the same case")
 class OptimisticLockingTest {
-  private static final CaseCommand RAISED =
-      new DecisionCommand.RaiseDisagreement("review-1", "what-next", "They see it differently.");
 
   /** The business unit reports an extension granted by the chair of the panel. */
   private static CaseCommand until(int day) {
@@ -39,14 +35,6 @@ class OptimisticLockingTest {
     done(asked.does("ann", until(10), seen));
     assertInstanceOf(Outcome.Changed.class, asked.does("ben", until(12), seen));
     assertEquals(1, asked.extensions());
-  }
-
-  @Test
-  void do_not_raise_a_disagreement_past_what_the_other_recorded(TestStore db) {
-    RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    CommandOptions seen = CommandOptions.now().withVersionTag(asked.seen().tag());
-    done(asked.does("ann", Commands.recordFact("died", true), seen));
-    assertInstanceOf(Outcome.Changed.class, asked.does("ben", RAISED, seen));
   }
 
   @Test

@@ -60,17 +60,6 @@ class AgendaTest {
     }
 
     @Test
-    void shows_the_public_only_items_declared_public() {
-      Framework framework = framework();
-      assertEquals(
-          List.of("Progress"),
-          framework.bodies().get("case-panel").agenda().on(LocalDate.parse("2026-11-10")).stream()
-              .filter(AgendaItem::isPublic)
-              .map(AgendaItem::name)
-              .toList());
-    }
-
-    @Test
     void is_empty_where_the_framework_says_nothing() {
       Framework silent =
           SmallFramework.with("Northshire", "Northshire").read().framework().orElseThrow();

@@ -1,9 +1,11 @@
 package org.candour.config;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +13,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
@@ -18,7 +22,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("sampled")
 @DisplayName("Any bad input quickly yields a list of validation errors")
@@ -27,11 +32,6 @@ class BadInputTest {
       (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final long MOST_MILLIS = 10_000;
   private static final long MOST_BYTES = 256L * 1024 * 1024;
-
-  @Test
-  void ten_megabytes_are_refused_unread() {
-    assertEquals(Kind.TOO_LARGE, only(new byte[10_000_000]).kind());
-  }
 
   @Test
   void an_alias_bomb_is_refused_at_the_first_alias() {
@@ -46,23 +46,29 @@ class BadInputTest {
     assertEquals(2, error.location().line());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"[", "{a: ", "- "})
-  void deep_nesting_is_refused_where_it_goes_too_deep(String level) {
-    assertEquals(Kind.TOO_DEEP, only(level.repeat(250_000)).kind());
+  static Stream<Arguments> refusedOutright() {
+    String indented =
+        IntStream.range(0, 1_000).mapToObj(i -> " ".repeat(i) + "a:\n").collect(joining());
+    return Stream.of(
+        arguments(Kind.TOO_DEEP, "[".repeat(250_000)),
+        arguments(Kind.TOO_DEEP, "{a: ".repeat(250_000)),
+        arguments(Kind.TOO_DEEP, "- ".repeat(250_000)),
+        arguments(Kind.TOO_DEEP, indented),
+        arguments(Kind.WRONG_SHAPE, "- a\n- b\n"),
+        arguments(Kind.WRONG_SHAPE, "hello"),
+        arguments(Kind.SEVERAL_DOCUMENTS, SmallFramework.SOUND + "---\nname: Another\n"),
+        arguments(Kind.KEY_NOT_TEXT, "? [a, b]\n: c\n"));
+  }
+
+  @ParameterizedTest(name = "{index}: {0}")
+  @MethodSource("refusedOutright")
+  void a_document_of_the_wrong_form_is_one_error(Kind kind, String yaml) {
+    assertEquals(kind, only(yaml).kind());
   }
 
   @Test
-  void deep_indentation_is_refused_too() {
-    StringBuilder deep = new StringBuilder();
-    for (int i = 0; i < 1_000; i++) {
-      deep.append(" ".repeat(i)).append("a:\n");
-    }
-    assertEquals(Kind.TOO_DEEP, only(deep.toString()).kind());
-  }
-
-  @Test
-  void what_is_not_utf_8_is_refused() {
+  void ten_megabytes_and_what_is_not_utf_8_are_refused_unread() {
+    assertEquals(Kind.TOO_LARGE, only(new byte[10_000_000]).kind());
     assertEquals(Kind.NOT_TEXT, only(new byte[] {'a', ':', ' ', (byte) 0xff}).kind());
   }
 
@@ -73,27 +79,10 @@ class BadInputTest {
   }
 
   @Test
-  void a_document_that_is_a_list_or_a_text_is_refused() {
-    assertEquals(Kind.WRONG_SHAPE, only("- a\n- b\n").kind());
-    assertEquals(Kind.WRONG_SHAPE, only("hello").kind());
-  }
-
-  @Test
-  void a_second_document_is_refused_where_it_begins() {
-    FrameworkError error = only(SmallFramework.SOUND + "---\nname: Another\n");
-    assertEquals(Kind.SEVERAL_DOCUMENTS, error.kind());
-  }
-
-  @Test
   void a_tag_is_refused_before_anything_is_made_of_it() {
     assertTrue(
         read("name: !!javax.script.ScriptEngineManager [x]\n").frameworkErrors().stream()
             .anyMatch(d -> d.kind() == Kind.TAG && d.location().column() == 7));
-  }
-
-  @Test
-  void a_key_that_is_a_list_is_refused() {
-    assertEquals(Kind.KEY_NOT_TEXT, only("? [a, b]\n: c\n").kind());
   }
 
   @Test

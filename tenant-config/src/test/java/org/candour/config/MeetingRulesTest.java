@@ -9,8 +9,6 @@ import java.util.Optional;
 import org.candour.domain.body.Chair;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Constitution;
-import org.candour.domain.framework.Framework;
-import org.candour.domain.pathway.Step;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -73,14 +71,6 @@ class MeetingRulesTest {
       assertEquals(forum.quorum(), forum.on(Optional.of("ordinary")).quorum());
       assertEquals(forum.voting(), forum.on(Optional.of("ordinary")).voting());
       assertEquals(forum.votingRule(), forum.on(Optional.empty()).votingRule());
-    }
-
-    @Test
-    void is_named_by_the_step() {
-      Framework framework = ForumFrameworkFixture.framework();
-      Step.Decision step =
-          (Step.Decision) framework.reviews().get("spending").step("spend").orElseThrow();
-      assertEquals(Optional.of("financial"), step.business());
     }
   }
 

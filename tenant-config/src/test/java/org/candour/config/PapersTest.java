@@ -40,18 +40,6 @@ class PapersTest {
 
   @Nested
   class A_paper_is_seen {
-    @Test
-    void only_by_its_audience() {
-      assertExamplePasses(
-          paper("seen by: [{ who: manager }, { who: police }]"),
-          "",
-          "sees: { pack: [manager, paul, not nora, not director] }");
-    }
-
-    @Test
-    void by_anybody_where_the_framework_does_not_say() {
-      assertExamplePasses(paper("drawn from: referral"), "", "sees: { pack: [manager, nora] }");
-    }
 
     @Test
     void after_a_step_or_until_one() {

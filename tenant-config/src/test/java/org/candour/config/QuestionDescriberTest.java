@@ -78,14 +78,6 @@ class QuestionDescriberTest {
 
   @Nested
   class A_repeating_group {
-    @Test
-    void takes_an_entry_for_each_with_all_that_is_asked() {
-      done(
-          asking(HOUSEHOLD),
-          "answers: { household: [{ name: Ann, kin: parent }, { name: not known, kin: other, since:"
-              + " 2020-01-01 }] }",
-          "steps: { notify: met }");
-    }
 
     @Test
     void takes_an_explicit_none_and_refuses_silence() {

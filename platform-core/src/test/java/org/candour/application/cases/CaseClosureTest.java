@@ -141,7 +141,7 @@ class CaseClosureTest {
     done(casework(db).cases().execute(user, lost, anew, CommandOptions.now()));
     assertTrue(
         due(db, user, lost).stream()
-            .noneMatch(workRow -> workRow.stepName().startsWith("Look at")));
+            .noneMatch(workRow -> workRow.stepName().startsWith("Check a referral")));
   }
 
   @Test

@@ -2,6 +2,7 @@ package org.candour.application.meetings;
 
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
-@DisplayName("A meeting that is moved")
+@DisplayName("A meeting that is moved or called off")
 class MeetingReschedulingTest {
   private static final AtInstant SET = at("2026-01-19T10:00:00Z");
   private static final AtInstant LATER = at("2026-01-21T13:30:00Z");
@@ -79,7 +80,7 @@ class MeetingReschedulingTest {
   }
 
   @Test
-  void moves_the_planned_date_of_its_cases(TestStore db) {
+  void moves_the_planned_date_of_its_cases_with_or_without_an_hour(TestStore db) {
     Planned planned = Planned.on(db);
     assertEquals(Optional.of(SET), planned.plannedFor());
 
@@ -91,11 +92,7 @@ class MeetingReschedulingTest {
     assertEquals(LATER, moved.status().startsAt());
     assertEquals(Optional.of(LATER), planned.plannedFor());
     assertEquals(List.of(LATER), planned.listed());
-  }
 
-  @Test
-  void to_a_day_without_an_hour_is_not_listed_for_midnight(TestStore db) {
-    Planned planned = Planned.on(db);
     OnDate day = new OnDate(LATER.day());
 
     done(planned.execute("inspector", CommandOptions.now(), new ScheduleCommand.MoveMeeting(day)));
@@ -150,5 +147,31 @@ class MeetingReschedulingTest {
     assertEquals(
         List.of("20 January 2025 has passed. No invitations are sent for a past meeting."),
         meetings.dateWarnings(manager, LocalDate.of(2025, 1, 20)));
+  }
+
+  @Test
+  void once_called_off_unschedules_its_cases_and_is_unlisted_but_stays_readable(TestStore db) {
+    Planned planned = Planned.on(db);
+    PanelFixture panel = planned.panel();
+    assertEquals(1, panel.view("manager", planned.reference()).meetings().size());
+
+    panel.execute(planned.meeting(), new ScheduleCommand.CallOffMeeting("Nobody can come."));
+
+    assertEquals(Optional.empty(), planned.plannedFor());
+    assertEquals(List.of(), panel.view("manager", planned.reference()).meetings());
+    assertEquals(List.of(), planned.listed());
+    MeetingView off = panel.meeting("manager", planned.meeting());
+    assertTrue(off.status().cancelled());
+    assertFalse(off.permissions().canChange());
+  }
+
+  @Test
+  void once_called_off_keeps_the_date_of_another_scheduled_meeting(TestStore db) {
+    Planned planned = Planned.on(db);
+    done(planned.panel().book(LATER, planned.reference()));
+
+    planned.panel().execute(planned.meeting(), new ScheduleCommand.CallOffMeeting("Snow."));
+
+    assertEquals(Optional.of(LATER), planned.plannedFor());
   }
 }

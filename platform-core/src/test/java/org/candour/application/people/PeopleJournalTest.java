@@ -121,7 +121,7 @@ class PeopleJournalTest {
   }
 
   @Test
-  void so_every_row_derives_from_an_entry_and_the_chain_verifies(TestStore db) {
+  void so_rows_derive_from_a_chain_in_which_names_and_reasons_are_salted_hashes(TestStore db) {
     TenantUser user = begun(db);
     PeopleView view = does(db, user, named(BEN, "Ben Field"), lay(BEN));
     PeopleHistory history = casework(db).auditTrail().ofPartnership(user).orElseThrow();
@@ -138,12 +138,7 @@ class PeopleJournalTest {
     assertEquals(
         Set.of("partnership"),
         history.stored().stream().map(StoredEntry::subjectKind).collect(Collectors.toSet()));
-  }
 
-  @Test
-  void in_which_names_and_reasons_are_salted_hashes_only(TestStore db) {
-    TenantUser user = begun(db);
-    PeopleView view = does(db, user, named(BEN, "Ben Field"), lay(BEN));
     String seat = view.roster().held().get(1).id();
     does(
         db,

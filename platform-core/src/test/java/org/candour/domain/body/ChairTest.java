@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
@@ -139,9 +140,7 @@ class ChairTest {
   @Nested
   @DisplayName("Kent: yearly among the partners, beginning with the council (KE-B-01, 02)")
   class Rotating {
-    private final ChairRule rule =
-        ChairRotatesFixture.of(
-            List.of("council", "police", "health"), Period.ofYears(1), LocalDate.of(2020, 3, 1));
+    private final ChairRule rule = rotating(Period.ofYears(1));
 
     @ParameterizedTest(name = "on {0} it is {1}")
     @CsvSource({
@@ -170,9 +169,8 @@ class ChairTest {
 
     @Test
     void a_turn_lasts_at_least_a_day() {
-      List<String> agencies = List.of("council");
-      assertThrows(
-          IllegalArgumentException.class, () -> ChairRotatesFixture.of(agencies, Period.ZERO, DAY));
+
+      assertThrows(IllegalArgumentException.class, () -> rotating(Period.ZERO));
     }
   }
 
@@ -334,5 +332,11 @@ class ChairTest {
             List.of(asNonVoting(member), member),
             attendee ->
                 attendee.terms().counts() ? Optional.empty() : Optional.of("does not count")));
+  }
+
+  private static ChairRule rotating(Period period) {
+    List<ChairTurn> turns =
+        Stream.of("council", "police", "health").map(ChairTurn::ofAgency).toList();
+    return new ChairRotates(turns, period, LocalDate.of(2020, 3, 1), ChairTerm.Ends.HARD, false);
   }
 }

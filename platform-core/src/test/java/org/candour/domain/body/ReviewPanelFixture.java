@@ -17,6 +17,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Citation;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.RecordCopy;
 
 /**
  * Test fixture: a case review panel whose council seat depends on the case, with members and
@@ -58,12 +59,10 @@ public final class ReviewPanelFixture {
         "Case Review Panel",
         List.of("Local Case Review Panel"),
         List.of(
-            seat("council-children", "Council, children", "council", List.of("dcs"))
-                .when(subject("child", "the subject is a child")),
-            seat("council-adults", "Council, adults", "council", List.of("das"))
-                .when(subject("adult", "the subject is an adult")),
-            seat("icb", "ICB", "icb", List.of("chief-nurse")).withDeputy(),
-            seat("police", "Police", "police", List.of("dci", "di")).seat()),
+            councilSeat("children", "dcs", subject("child", "the subject is a child")),
+            councilSeat("adults", "das", subject("adult", "the subject is an adult")),
+            RecordCopy.with(seat("icb", "ICB", "icb", "chief-nurse"), "deputyAllowed", true),
+            seat("police", "Police", "police", "dci", "di")),
         new ChairNotSet(),
         new Citation("Handbook", "Case Review Panel"),
         Optional.empty(),
@@ -100,42 +99,22 @@ public final class ReviewPanelFixture {
     return new Appointment(person(person), agency, holding, FROM, until);
   }
 
-  private static SeatBuilder seat(String id, String name, String agency, List<String> posts) {
-    return new SeatBuilder(
-        SeatFixture.of(
-            id,
-            name,
-            Optional.of(agency),
-            posts,
-            1,
-            Optional.empty(),
-            Set.of(),
-            false,
-            true,
-            true));
+  private static Seat seat(String id, String name, String agency, String... posts) {
+    return SeatFixture.of(
+        id,
+        name,
+        Optional.of(agency),
+        List.of(posts),
+        1,
+        Optional.empty(),
+        Set.of(),
+        false,
+        true,
+        true);
   }
 
-  private record SeatBuilder(Seat seat) {
-    Seat when(Criterion when) {
-      return copy(Optional.of(when), false);
-    }
-
-    Seat withDeputy() {
-      return copy(Optional.empty(), true);
-    }
-
-    private Seat copy(Optional<Criterion> when, boolean deputy) {
-      return SeatFixture.of(
-          seat.id(),
-          seat.name(),
-          seat.agency(),
-          seat.posts(),
-          1,
-          when,
-          Set.of(),
-          deputy,
-          true,
-          true);
-    }
+  private static Seat councilSeat(String group, String post, Criterion when) {
+    Seat seat = seat("council-" + group, "Council, " + group, "council", post);
+    return RecordCopy.with(seat, "onlyWhen", Optional.of(when));
   }
 }

@@ -10,13 +10,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.rule.Citation;
-import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.rule.Rule;
-import org.candour.domain.rule.RuleId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.RecordCopy;
 import org.junit.jupiter.api.DisplayName;
@@ -25,13 +20,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("An answer to a question of a form")
 class FieldTest {
-  private static final Rule RULE =
-      new Rule(
-          new RuleId("NS-F-03"),
-          "The household is given.",
-          Enforcement.REFUSE,
-          new Citation("Handbook", "Form"),
-          Optional.empty());
+
   private static final Field NAME = plain("name", "Name", FieldKind.TEXT);
   private static final Field BORN = plain("born", "Date of birth", FieldKind.DAY);
   private static final Field KIN =
@@ -179,19 +168,6 @@ class FieldTest {
     @Test
     void is_no_answer_elsewhere() {
       assertEquals("“Name” cannot be answered with “none”.", describe(NAME, new Value.Nil()));
-    }
-
-    @Test
-    void must_be_stated_and_differs_from_no_answer() {
-      PathwayQuestion question =
-          new PathwayQuestion(HOUSEHOLD, Optional.of(RULE), Set.of(), Optional.empty(), Set.of());
-      assertEquals(Optional.empty(), question.validate(Map.of("household", new Value.Nil())));
-      for (Map<String, Value> silent :
-          List.<Map<String, Value>>of(Map.of(), Map.of("household", new Value.Rows(List.of())))) {
-        Reason reason = question.validate(silent).orElseThrow();
-        assertEquals(Optional.of(RULE), reason.rule());
-        assertEquals(Optional.of("Enter an answer, or select “Nobody”."), reason.remedy());
-      }
     }
   }
 

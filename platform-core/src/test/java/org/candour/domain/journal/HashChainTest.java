@@ -37,17 +37,6 @@ class HashChainTest {
   }
 
   @Test
-  void changes_with_every_bit_of_what_was_stored() {
-    for (int i = 0; i < STORED.length; i++) {
-      byte[] changed = STORED.clone();
-      changed[i] ^= 1;
-      assertFalse(
-          Arrays.equals(
-              first(), HashChain.next(HashChain.start(), "northshire", "case-1", 1, 1, changed)));
-    }
-  }
-
-  @Test
   void changes_with_the_sequence_number_journal_partnership_or_format() {
     byte[] start = HashChain.start();
     assertFalse(

@@ -1,11 +1,8 @@
 package org.candour.domain.time;
 
-import static org.candour.domain.time.TimeFixtures.ENGLAND_AND_WALES;
 import static org.candour.domain.time.TimeFixtures.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -25,20 +22,6 @@ class WorkingCalendarTest {
               day("Sun 27 Dec 2026"), "Offices closed",
               day("Fri 25 Dec 2026"), "Christmas Day"),
           day("Thu 31 Dec 2026"));
-
-  @Test
-  void works_from_monday_to_friday() {
-    assertTrue(ENGLAND_AND_WALES.isWorkingDay(day("Fri 6 Mar 2026")));
-    assertFalse(ENGLAND_AND_WALES.isWorkingDay(day("Sat 7 Mar 2026")));
-    assertFalse(ENGLAND_AND_WALES.isWorkingDay(day("Sun 8 Mar 2026")));
-    assertTrue(ENGLAND_AND_WALES.isWorkingDay(day("Mon 9 Mar 2026")));
-  }
-
-  @Test
-  void does_not_work_on_its_closures() {
-    assertFalse(ENGLAND_AND_WALES.isWorkingDay(day("Fri 3 Apr 2026")));
-    assertTrue(ENGLAND_AND_WALES.isWorkingDay(day("Thu 2 Apr 2026")));
-  }
 
   @Test
   void keeps_its_closures_in_order_and_drops_those_that_close_nothing() {

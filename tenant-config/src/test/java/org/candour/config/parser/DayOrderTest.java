@@ -23,14 +23,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Fact dates in an impossible order")
 class DayOrderTest {
   private static final String TEXT =
-      """
-      partnership: eastshire
-      name: Eastshire
-      version: 1
-      in force from: 2026-01-01
-      changes: First version.
-      documents: { Scheme: Eastshire Scheme }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      PolicyFixtures.HEADER
+          + """
       tags: { business-unit: the business unit }
       agencies: { council: { name: Eastshire Council } }
       posts:
@@ -47,7 +41,7 @@ class DayOrderTest {
           concept: rapid review
           rule: ES-1
           says: A case is reviewed.
-          cites: Scheme, Review
+          cites: Handbook
           level: refuse
           tests:
             child:

@@ -98,7 +98,7 @@ final class MiltonKeynesChildFixture {
     return path;
   }
 
-  private static CaseDriver decided() {
+  static CaseDriver decided() {
     CaseDriver path = begun(referred(), "tvp", "mkuh");
     return path.on("2026-03-17").does(decision(path));
   }

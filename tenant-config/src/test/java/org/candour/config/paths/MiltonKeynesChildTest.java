@@ -1,8 +1,6 @@
 package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.config.paths.MiltonKeynesChildFixture.DECISION;
-import static org.candour.config.paths.MiltonKeynesChildFixture.ayes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -13,69 +11,39 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.Task;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Milton Keynes: a child's rapid review from referral to decision")
 class MiltonKeynesChildTest {
-  private CaseDriver path;
+  private final CaseDriver path = MiltonKeynesChildFixture.decided();
 
-  @BeforeEach
-  void a_referral_on_monday_2_march_2026() {
-    path = MiltonKeynesChildFixture.referred();
-  }
+  @Test
+  void the_panel_decides_and_the_scrutineer_agrees() {
 
-  @Nested
-  class Once_the_threshold_is_agreed {
-    @BeforeEach
-    void by_a_strategy_meeting() {
-      path.by("mk-together-team")
-          .does(path.done("threshold-agreement", "strategy-meeting"))
-          .does(path.done("referral-form"))
-          .does(path.done("begin"))
-          .does(path.agencies("tvp", "mkuh"));
-    }
-
-    @Test
-    void the_panel_decides_and_the_scrutineer_agrees() {
-      String meeting =
-          path.on("2026-03-17")
-              .by("mk-together-team")
-              .meeting(
-                  "lcrp",
-                  "recommendation",
-                  "director-children",
-                  "icb-chief-nurse",
-                  "detective-inspector");
-      path.does(path.decides("lcrp", meeting, "recommendation", "lcspr", DECISION, ayes()));
-      assertEquals(State.MET, path.step("recommendation").state());
-      assertEquals(State.OPEN, path.step("scrutineer").state());
-      assertThat(currentTasks()).contains("Start the rapid review report");
-      ReviewStatus review = path.assessment().reviews().get(0);
-      path.by("mk-together-team")
-          .does(
-              new ReportEvent.ReportSectionSaved(
-                  review.review(),
-                  review.type().report().orElseThrow().sections().get(0).id(),
-                  Map.of(ReportEvent.ReportSectionSaved.TEXT, new Value.Text("A start."))));
-      assertThat(currentTasks()).contains("Finish the rapid review report");
-      path.on("2026-03-19")
-          .by("safeguarding-scrutineer")
-          .does(path.answers("scrutineer", "agrees", Map.of()));
-      assertEquals(State.OPEN, path.step("outcome-to-review-group").state());
-      assertThat(currentTasks())
-          .contains(
-              "Prepare the rapid review report",
-              "Send the outcome to the Review Group, and 3 other notices")
-          .doesNotContain(
-              "Send a copy of the rapid review log", "Announce the start of the review");
-      path.by("mk-together-team")
-          .does(path.done("outcome-to-review-group"), path.done("log-copied"));
-      assertThat(currentTasks())
-          .contains("Notify the Communications and Legal teams, and 1 other notice");
-    }
+    assertEquals(State.MET, path.step("recommendation").state());
+    assertEquals(State.OPEN, path.step("scrutineer").state());
+    assertThat(currentTasks()).contains("Start the rapid review report");
+    ReviewStatus review = path.assessment().reviews().get(0);
+    path.by("mk-together-team")
+        .does(
+            new ReportEvent.ReportSectionSaved(
+                review.review(),
+                review.type().report().orElseThrow().sections().get(0).id(),
+                Map.of(ReportEvent.ReportSectionSaved.TEXT, new Value.Text("A start."))));
+    assertThat(currentTasks()).contains("Finish the rapid review report");
+    path.on("2026-03-19")
+        .by("safeguarding-scrutineer")
+        .does(path.answers("scrutineer", "agrees", Map.of()));
+    assertEquals(State.OPEN, path.step("outcome-to-review-group").state());
+    assertThat(currentTasks())
+        .contains(
+            "Prepare the rapid review report",
+            "Send the outcome to the Review Group, and 3 other notices")
+        .doesNotContain("Send a copy of the rapid review log", "Announce the start of the review");
+    path.by("mk-together-team").does(path.done("outcome-to-review-group"), path.done("log-copied"));
+    assertThat(currentTasks())
+        .contains("Notify the Communications and Legal teams, and 1 other notice");
   }
 
   private List<String> currentTasks() {

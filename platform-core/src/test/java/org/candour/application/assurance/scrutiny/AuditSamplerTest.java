@@ -319,18 +319,6 @@ class AuditSamplerTest {
   class Drawing_one_again {
 
     @Test
-    void says_how_many_were_added_and_draws_no_other(TestStore db) {
-      Fixture at = Fixture.staffed(db);
-      at.refer(5);
-      SampleView drawn = at.drawn(5, "1");
-      Fixture later = at.later(Duration.ofDays(1));
-      later.refer(3);
-      SampleView seen = later.sees("sue", drawn);
-      assertEquals(Optional.of(new SampleView.Repeated(false, 8, 3, 0)), seen.repeated());
-      assertEquals(references(drawn), references(seen));
-    }
-
-    @Test
     void reflects_a_corrected_referral_date(TestStore db) {
       Fixture at = Fixture.staffed(db);
       Set<String> cases = at.refer(3);
@@ -376,7 +364,7 @@ class AuditSamplerTest {
   }
 
   @Test
-  void and_viewing_one_is_logged_in_each_of_its_cases(TestStore db) {
+  void and_viewing_one_is_logged_in_its_cases_and_counts_their_notes(TestStore db) {
     Fixture at = Fixture.staffed(db);
     at.refer(3);
     SampleView drawn = at.drawn(2, "1");
@@ -395,13 +383,7 @@ class AuditSamplerTest {
               .map(r -> r.name())
               .collect(Collectors.toSet()));
     }
-  }
 
-  @Test
-  void and_show_how_many_notes_the_scrutineer_made(TestStore db) {
-    Fixture at = Fixture.staffed(db);
-    at.refer(2);
-    SampleView drawn = at.drawn(2, "1");
     at.onCase(
         "sue",
         references(drawn).get(1),

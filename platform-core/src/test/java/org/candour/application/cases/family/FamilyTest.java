@@ -194,18 +194,13 @@ class FamilyTest {
   }
 
   @Test
-  void is_found_by_a_relatives_name_or_date_of_birth(TestStore db) {
+  void is_found_by_a_relative_in_a_search_and_in_the_duplicate_referral_check(TestStore db) {
     Scenario scenario = Scenario.on(db);
 
     for (String text : List.of("sian obrien", "O'Brien", "Reed", "2/6/1999", "Sian 2 June 1999")) {
       assertThat(scenario.search(text)).as(text).containsExactly(scenario.referred().reference());
     }
     assertThat(scenario.search("3/6/1999")).isEmpty();
-  }
-
-  @Test
-  void is_found_by_the_duplicate_referral_check(TestStore db) {
-    Scenario scenario = Scenario.on(db);
 
     assertThat(scenario.referredBefore("Oscar Price", "name=Sian Mary OBrien"))
         .as("same mother")

@@ -246,7 +246,7 @@ class AttachedFilesTest {
   }
 
   @Test
-  void is_rejected_with_a_reason_if_it_is_unacceptable(TestStore db) {
+  void is_not_stored_if_it_is_unacceptable_or_declared_too_large(TestStore db) throws IOException {
     Fixture ground = Fixture.on(db);
     Fixture small =
         ground.withStorage(
@@ -266,6 +266,13 @@ class AttachedFilesTest {
         "“a.pdf” is larger than 1 MB.",
         message(small.attach("manager", small.theCase(), sent("a.pdf", pdf(1_100_000)))));
     assertEquals(0, ground.rows());
+
+    InputStream unread = InputStream.nullInputStream();
+    unread.close(); // so that any read fails
+    IncomingFile film = new IncomingFile("/home/ann/film.pdf", unread, Optional.empty(), 5L << 30);
+    assertEquals(
+        "“film.pdf” is larger than 100 MB.",
+        message(ground.attach("manager", ground.theCase(), film)));
   }
 
   /** Generates the file with the PDF library, so that it is a valid PDF. */
@@ -303,17 +310,6 @@ class AttachedFilesTest {
     byte[] mail = FileIdentifierTest.ole("__properties_version1.0", "attachment/EncryptedPackage");
     done(ground.attach("manager", ground.theCase(), sent("a.msg", mail)));
     assertEquals(2, ground.rows());
-  }
-
-  @Test
-  void is_not_read_if_its_declared_size_is_too_large(TestStore db) throws IOException {
-    Fixture ground = Fixture.on(db);
-    InputStream unread = InputStream.nullInputStream();
-    unread.close(); // so that any read fails
-    IncomingFile film = new IncomingFile("/home/ann/film.pdf", unread, Optional.empty(), 5L << 30);
-    assertEquals(
-        "“film.pdf” is larger than 100 MB.",
-        message(ground.attach("manager", ground.theCase(), film)));
   }
 
   @Test

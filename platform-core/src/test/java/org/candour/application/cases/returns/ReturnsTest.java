@@ -133,9 +133,13 @@ class ReturnsTest {
   }
 
   @Test
-  void is_drafted_by_several_people_and_hidden_from_all_others(TestStore db) {
+  void is_drafted_by_several_people_without_loss_and_hidden_from_all_others(TestStore db) {
     Fixture asked = Fixture.on(db);
     done(asked.writes("officer", "Called out twice.", 0));
+    assertInstanceOf(Outcome.Changed.class, asked.writes("sergeant", "Never heard of.", 0));
+    assertInstanceOf(Outcome.Changed.class, asked.sends("sergeant", "return", Map.of()));
+    assertEquals(List.of("Called out twice."), asked.textsFor("officer"));
+
     assertEquals(List.of("Called out twice."), asked.textsFor("sergeant"));
     done(asked.writes("sergeant", "Called out three times.", 1));
     assertEquals(List.of("Called out three times."), asked.textsFor("officer"));
@@ -144,15 +148,6 @@ class ReturnsTest {
       assertTrue(asked.seenBy(other).isEmpty(), other);
       assertInstanceOf(Outcome.NotFound.class, asked.writes(other, "No.", 2), other);
     }
-  }
-
-  @Test
-  void keeps_what_a_colleague_wrote_meanwhile(TestStore db) {
-    Fixture asked = Fixture.on(db);
-    done(asked.writes("officer", "Called out twice.", 0));
-    assertInstanceOf(Outcome.Changed.class, asked.writes("sergeant", "Never heard of.", 0));
-    assertInstanceOf(Outcome.Changed.class, asked.sends("sergeant", "return", Map.of()));
-    assertEquals(List.of("Called out twice."), asked.textsFor("officer"));
   }
 
   @Test

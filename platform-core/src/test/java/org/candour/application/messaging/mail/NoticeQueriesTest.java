@@ -82,6 +82,10 @@ class NoticeQueriesTest {
       return new Casework(panel.db().store(), cache, () -> when);
     }
 
+    CaseView view(Instant when) {
+      return at(when).cases().view(panel.user("manager"), reference).orElseThrow();
+    }
+
     Outcome<CaseView> sends(Instant when) {
       return does("manager", when, new ProgressCommand.SendNotice("review-1", step));
     }
@@ -93,7 +97,7 @@ class NoticeQueriesTest {
     /** Withdraws the latest completion of this step. */
     void withdraw(String stepId) {
       long sequence =
-          at(NOW).cases().view(panel.user("manager"), reference).orElseThrow().history().stream()
+          view(NOW).history().stream()
               .filter(
                   entry ->
                       entry.event() instanceof StepDone stepDone && stepDone.step().equals(stepId))
@@ -133,25 +137,14 @@ class NoticeQueriesTest {
     }
 
     List<JournalEntry> given(Instant when) {
-      return at(when)
-          .cases()
-          .view(panel.user("manager"), reference)
-          .orElseThrow()
-          .history()
-          .stream()
+      return view(when).history().stream()
           .filter(
               entry -> entry.event() instanceof StepDone stepDone && stepDone.notice().isPresent())
           .toList();
     }
 
     StepStatus.State state(Instant when) {
-      return at(when)
-          .cases()
-          .view(panel.user("manager"), reference)
-          .flatMap(view -> view.assessment().review("review-1"))
-          .flatMap(review -> review.step("request"))
-          .orElseThrow()
-          .state();
+      return view(when).assessment().reviews().get(0).step("request").orElseThrow().state();
     }
   }
 

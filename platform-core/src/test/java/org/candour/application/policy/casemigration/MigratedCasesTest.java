@@ -112,7 +112,7 @@ class MigratedCasesTest {
   }
 
   @Test
-  void get_a_dry_run_first_that_changes_nothing(TestStore db) {
+  void get_a_dry_run_that_changes_nothing_and_can_then_be_selected(TestStore db) {
     TenantUser user = businessUnitUser(db);
     List<String> references = referred(Service.started(db, db.store(), JANUARY), user);
     Service service = Service.started(db, db.store(), LATER);
@@ -131,6 +131,28 @@ class MigratedCasesTest {
             .map(c -> c.kind() + " " + c.step() + " " + c.by() + " " + c.cases().size())
             .toList());
     assertEquals(0, moves(service, user, references.get(0)));
+
+    String first = references.get(0);
+    String second = references.get(1);
+    done(move(service, user, List.of(first, second)));
+    assertInstanceOf(Outcome.Refused.class, move(service, user, List.of()), "others are moved");
+    done(
+        service
+            .casework()
+            .cases()
+            .execute(
+                user,
+                second,
+                new ReviewCommand.SetAside(Optional.empty(), "Twice."),
+                CommandOptions.now()));
+    service.finish();
+    CaseMigrationView view = service.casework().moves().view(user, 2).orElseThrow();
+    assertEquals(1, view.moved());
+    assertEquals(
+        List.of(second), view.staying().stream().map(CaseMigrationView.Stays::reference).toList());
+    assertTrue(view.staying().get(0).why().contains("by mistake"), view.staying()::toString);
+    assertEquals(1, moves(service, user, first));
+    assertEquals(0, moves(service, user, references.get(2)));
   }
 
   @Test
@@ -177,36 +199,6 @@ class MigratedCasesTest {
       }
       return done;
     }
-  }
-
-  @Test
-  void can_be_selected_and_ineligible_ones_give_a_reason(TestStore db) {
-    TenantUser user = businessUnitUser(db);
-    List<String> references = referred(Service.started(db, db.store(), JANUARY), user);
-    Service service = Service.started(db, db.store(), LATER);
-    service.casework().trials().begin(user, 2);
-    service.finish();
-    String first = references.get(0);
-    String second = references.get(1);
-    done(move(service, user, List.of(first, second)));
-    assertInstanceOf(Outcome.Refused.class, move(service, user, List.of()), "others are moved");
-    done(
-        service
-            .casework()
-            .cases()
-            .execute(
-                user,
-                second,
-                new ReviewCommand.SetAside(Optional.empty(), "Twice."),
-                CommandOptions.now()));
-    service.finish();
-    CaseMigrationView view = service.casework().moves().view(user, 2).orElseThrow();
-    assertEquals(1, view.moved());
-    assertEquals(
-        List.of(second), view.staying().stream().map(CaseMigrationView.Stays::reference).toList());
-    assertTrue(view.staying().get(0).why().contains("by mistake"), view.staying()::toString);
-    assertEquals(1, moves(service, user, first));
-    assertEquals(0, moves(service, user, references.get(2)));
   }
 
   @Test

@@ -183,19 +183,6 @@ class ActionListTest {
   }
 
   @Test
-  void are_listed_as_their_own_pages_show_them(TestStore db) {
-    Agreed all = Agreed.on(db);
-    done(all.reports("teacher", "action-1", Progress.DONE));
-    ActionSearchCriteria any = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
-    for (String person : List.of("manager", "officer", "teacher")) {
-      assertEquals(
-          Stream.of("action-2", "action-1").flatMap(id -> all.action(person, id).stream()).toList(),
-          all.panel().casework().actions().listAll(all.panel().user(person), any),
-          person);
-    }
-  }
-
-  @Test
   void take_no_more_statements_for_more_cases_and_log_each(TestStore db) {
     Agreed first = Agreed.on(db);
     int forOne = statementsOfList(first, "manager");
@@ -219,7 +206,7 @@ class ActionListTest {
   }
 
   @Test
-  void appear_on_the_work_list_with_what_is_to_be_done(TestStore db) {
+  void appear_on_the_work_list_and_are_listed_as_their_own_pages_show_them(TestStore db) {
     Agreed all = Agreed.on(db);
     ListRows.WorkRow action = all.listed("teacher").get(0);
     assertEquals("Ring the police on the same day.", action.stepName());
@@ -233,6 +220,14 @@ class ActionListTest {
     assertEquals(
         "Review the update: Ring the police on the same day.",
         all.listed("manager").get(0).stepName());
+
+    ActionSearchCriteria any = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
+    for (String person : List.of("manager", "officer", "teacher")) {
+      assertEquals(
+          Stream.of("action-2", "action-1").flatMap(key -> all.action(person, key).stream()).toList(),
+          all.panel().casework().actions().listAll(all.panel().user(person), any),
+          person);
+    }
   }
 
   @Test
@@ -293,6 +288,12 @@ class ActionListTest {
                 row ->
                     row.kind() == ReadKind.ACTIONS
                         && row.person().equals(new PersonId("teacher"))));
+
+    for (String text : List.of("within\tan\u000bhour", "with\u00adin an-hour")) {
+      assertEquals(
+          List.of("Answer within an hour."),
+          all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.ALL, text)));
+    }
   }
 
   @Test
@@ -310,15 +311,5 @@ class ActionListTest {
                 "She does it."));
     assertEquals(List.of("action-1"), all.ownOf("head"));
     assertEquals(List.of(), all.ownOf("teacher"));
-  }
-
-  @Test
-  void are_found_by_pasted_text_and_without_exact_punctuation(TestStore db) {
-    Agreed all = Agreed.on(db);
-    for (String text : List.of("within\tan\u000bhour", "with\u00adin an-hour")) {
-      assertEquals(
-          List.of("Answer within an hour."),
-          all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.ALL, text)));
-    }
   }
 }

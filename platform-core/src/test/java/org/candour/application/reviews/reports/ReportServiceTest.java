@@ -119,7 +119,8 @@ class ReportServiceTest {
   }
 
   @Test
-  void emails_the_chair_a_link_to_sign_it_off_without_its_content(TestStore db) {
+  void is_emailed_to_the_chair_as_a_link_read_by_members_and_hidden_from_the_referrer(
+      TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     db.giveAddress("director");
     at.submit();
@@ -133,6 +134,19 @@ class ReportServiceTest {
         .asString()
         .contains(at.decided().reference(), REVIEW);
     assertThat(mails.toString()).doesNotContain("A fall.", "Nothing was shared.");
+
+    assertThat(refusal(at.save("nurse", "facts", "Mine.", 0)))
+        .containsExactly(Reason.Kind.AUTHORITY);
+    assertThat(at.casework().reports().view(at.user("officer"), at.decided().reference(), REVIEW))
+        .isEmpty();
+    assertThat(at.save("officer", "facts", "Mine.", 0)).isInstanceOf(Outcome.NotFound.class);
+    assertThat(
+            at.casework()
+                .cases()
+                .view(at.user("officer"), at.decided().reference())
+                .orElseThrow()
+                .history())
+        .noneMatch(entry -> entry.event() instanceof ReportEvent);
   }
 
   private static List<String> covered(ReportFixture at, String person) {
@@ -397,25 +411,6 @@ class ReportServiceTest {
             "Recorded in error."));
 
     assertThat(at.paper("manager").toString()).doesNotContain("A fall.", "Nothing was shared.");
-  }
-
-  @Test
-  void is_read_but_not_edited_by_members_and_hidden_from_the_referrer(TestStore db) {
-    ReportFixture at = ReportFixture.on(db);
-    at.submit();
-
-    assertThat(refusal(at.save("nurse", "facts", "Mine.", 0)))
-        .containsExactly(Reason.Kind.AUTHORITY);
-    assertThat(at.casework().reports().view(at.user("officer"), at.decided().reference(), REVIEW))
-        .isEmpty();
-    assertThat(at.save("officer", "facts", "Mine.", 0)).isInstanceOf(Outcome.NotFound.class);
-    assertThat(
-            at.casework()
-                .cases()
-                .view(at.user("officer"), at.decided().reference())
-                .orElseThrow()
-                .history())
-        .noneMatch(entry -> entry.event() instanceof ReportEvent);
   }
 
   @Test

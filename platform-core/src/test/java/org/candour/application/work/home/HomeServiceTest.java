@@ -59,8 +59,18 @@ class HomeServiceTest {
   }
 
   @Test
-  void the_next_meeting_is_one_of_a_group_that_the_person_sits_on(TestStore db) {
+  void the_role_and_the_next_meeting_follow_from_the_appointments(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
+
+    assertThat(
+            Stream.of("manager", "director", "nurse", "officer")
+                .map(person -> home(at, person).caller().role()))
+        .containsExactly(
+            PrimaryRole.BUSINESS_UNIT,
+            PrimaryRole.CHAIR,
+            PrimaryRole.MEMBER,
+            PrimaryRole.AGENCY_CONTACT);
+
     for (String body : List.of("forum", "panel")) {
       AtInstant starts =
           new AtInstant(PanelFixture.TEN.plusSeconds(body.equals("panel") ? 3600 : 0));
@@ -73,20 +83,6 @@ class HomeServiceTest {
     assertThat(home(at, "manager").meetings()).hasSize(2);
     assertThat(home(at, "nurse").nextMeeting().orElseThrow().meeting().body()).isEqualTo("panel");
     assertThat(home(at, "officer").nextMeeting()).isEmpty();
-  }
-
-  @Test
-  void the_role_follows_from_the_appointments(TestStore db) {
-    PanelFixture at = PanelFixture.appointed(db);
-
-    assertThat(
-            Stream.of("manager", "director", "nurse", "officer")
-                .map(person -> home(at, person).caller().role()))
-        .containsExactly(
-            PrimaryRole.BUSINESS_UNIT,
-            PrimaryRole.CHAIR,
-            PrimaryRole.MEMBER,
-            PrimaryRole.AGENCY_CONTACT);
   }
 
   @Test
@@ -179,9 +175,16 @@ class HomeServiceTest {
   }
 
   @Test
-  void a_full_reader_sees_and_filters_by_the_outcome(TestStore db) {
+  void a_full_reader_sees_and_filters_by_the_outcome_but_an_asked_agency_cannot(TestStore db) {
     DecidedCase decided = DecidedCase.on(db);
     Casework casework = decided.at().casework();
+    TenantUser officer = decided.at().user("officer");
+
+    assertThat(casework.lists().cases(officer, "", 1).rows())
+        .singleElement()
+        .satisfies(row -> assertThat(row.reviews()).isEmpty());
+    assertThat(casework.lists().cases(officer, DECIDED, 1).total()).isZero();
+
     asked(decided.at());
 
     for (String person : List.of("manager", "nurse")) {
@@ -191,18 +194,6 @@ class HomeServiceTest {
           .extracting(ListRows.CaseRow::reference)
           .containsExactly(decided.reference());
     }
-  }
-
-  @Test
-  void an_asked_agency_learns_neither_stage_nor_outcome(TestStore db) {
-    DecidedCase decided = DecidedCase.on(db);
-    Casework casework = decided.at().casework();
-    TenantUser officer = decided.at().user("officer");
-
-    assertThat(casework.lists().cases(officer, "", 1).rows())
-        .singleElement()
-        .satisfies(row -> assertThat(row.reviews()).isEmpty());
-    assertThat(casework.lists().cases(officer, DECIDED, 1).total()).isZero();
   }
 
   @Test

@@ -108,7 +108,7 @@ class WorkListTest {
   }
 
   @Test
-  void shows_a_full_page_of_what_is_mine_however_much_of_others_comes_before(TestStore db) {
+  void pages_what_is_mine_in_full_and_takes_no_more_statements_for_the_last_page(TestStore db) {
     TenantUser user = PanelFixture.manager(db, "manager");
     fill(db);
     ListRows.Page<ListRows.WorkRow> first = casework(db).lists().work(user, true, 1).due();
@@ -119,6 +119,12 @@ class WorkListTest {
     assertEquals(2, first.pages());
     assertTrue(first.rows().stream().allMatch(ListRows.WorkRow::mine));
     assertEquals(90, casework(db).lists().work(user, false, 1).due().total());
+
+    Casework casework = casework(db);
+    casework.lists().work(user, false, 1);
+    int forFirst = StatementRecorder.during(() -> casework.lists().work(user, false, 1)).size();
+    int last = StatementRecorder.during(() -> casework.lists().work(user, false, 4)).size();
+    assertEquals(forFirst, last);
   }
 
   @Test
@@ -248,17 +254,6 @@ class WorkListTest {
     List<Instant> days = all.stream().map(ListRows.WorkRow::dueBefore).toList();
     assertEquals(days.stream().sorted().toList(), days);
     assertEquals(1, casework(db).lists().work(user, workFilter, 1).overdue());
-  }
-
-  @Test
-  void takes_as_many_statements_for_its_last_page_as_for_its_first(TestStore db) {
-    TenantUser user = PanelFixture.manager(db, "manager");
-    fill(db);
-    Casework casework = casework(db);
-    casework.lists().work(user, false, 1);
-    int first = StatementRecorder.during(() -> casework.lists().work(user, false, 1)).size();
-    int last = StatementRecorder.during(() -> casework.lists().work(user, false, 4)).size();
-    assertEquals(first, last);
   }
 
   private static String refer(TestStore db) {

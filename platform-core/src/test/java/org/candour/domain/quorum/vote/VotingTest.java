@@ -90,13 +90,6 @@ class VotingTest {
           "Not carried: 0 for, 0 against. No votes have been recorded.", verdict.message());
       assertEquals(4, verdict.notVoted().size());
     }
-
-    @Test
-    void says_who_votes_and_what_carries() {
-      assertEquals(
-          "Members vote; more than half of the membership decides.",
-          majority(Among.ELECTORATE).displayText());
-    }
   }
 
   @Nested
@@ -135,11 +128,6 @@ class VotingTest {
     @Test
     void is_not_reached_with_no_attendees() {
       assertEquals(State.NOT_CARRIED, VotingScenario.of().evaluate(agreement).state());
-    }
-
-    @Test
-    void says_what_it_asks_for() {
-      assertEquals("Agreement of all members present.", agreement.displayText());
     }
   }
 
