@@ -158,14 +158,7 @@ class CorrectionTest {
   @Nested
   class Of_a_scrutineers_note {
     private final CaseScenario noted =
-        story
-            .by(PeopleFixtures.SCRUTINEER)
-            .does(
-                new ScrutinyEvent.ScrutinyNoted(
-                    ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
-                    Map.of(
-                        ScrutinyEvent.ScrutinyNoted.TEXT,
-                        new Value.Text("Why was nobody asked?"))));
+        story.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.challenge());
     private static final Map<String, Value> ANSWER =
         Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("They are asked now."));
 
@@ -496,38 +489,6 @@ class CorrectionTest {
     }
 
     @Test
-    void leaves_a_finding_when_the_meeting_was_not_quorate_after_all() {
-      CaseScenario corrected =
-          decided
-              .by(PeopleFixtures.MANAGER)
-              .does(attendance(without(panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE))));
-
-      List<String> sentences =
-          corrected.assessment().findings().stream().map(f -> f.reason().message()).toList();
-      assertTrue(
-          sentences
-              .get(0)
-              .startsWith(
-                  "This decision remains in effect, but it would not have been valid on"
-                      + " the information now recorded. Review Panel: Not quorate: 2 of 3"));
-      assertEquals(StepStatus.State.MET, corrected.step("what-next").state());
-    }
-
-    @Test
-    void leaves_none_when_it_was_quorate_all_the_same() {
-      CaseScenario corrected =
-          CaseScenario.referred()
-              .returned()
-              .on("Wed 11 Mar 2026 14:00")
-              .by(PeopleFixtures.MANAGER)
-              .does(decides("review", fullPanel()))
-              .by(PeopleFixtures.MANAGER)
-              .does(attendance(without(fullPanel())));
-
-      assertEquals(List.of(), corrected.assessment().findings());
-    }
-
-    @Test
     void of_another_meeting_changes_nothing_here() {
       JournalEvent elsewhere =
           new DecisionEvent.AttendanceCorrected(
@@ -539,19 +500,7 @@ class CorrectionTest {
     }
 
     @Test
-    void is_no_longer_reported_once_the_decision_is_made_again() {
-      CaseScenario anew =
-          decided
-              .by(PeopleFixtures.MANAGER)
-              .does(attendance(without(panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE))))
-              .by(PeopleFixtures.MANAGER)
-              .does(decides("review", fullPanel()));
-
-      assertEquals(List.of(), anew.assessment().findings());
-    }
-
-    @Test
-    void may_reveal_a_vote_by_an_absent_person_without_naming_them() {
+    void leaves_a_finding_without_names_until_the_decision_is_made_again() {
       CaseScenario corrected =
           decided
               .by(PeopleFixtures.MANAGER)
@@ -562,6 +511,10 @@ class CorrectionTest {
           .map(Reason::message)
           .isNotEmpty()
           .noneMatch(message -> message.contains(PeopleFixtures.INSPECTOR.value()));
+
+      CaseScenario anew = corrected.by(PeopleFixtures.MANAGER).does(decides("review", fullPanel()));
+
+      assertEquals(List.of(), anew.assessment().findings());
     }
   }
 

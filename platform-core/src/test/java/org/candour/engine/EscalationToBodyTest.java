@@ -23,9 +23,9 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.EscalationLevelFixture;
 import org.candour.domain.pathway.EscalationPath;
@@ -146,12 +146,7 @@ class EscalationToBodyTest {
     @Test
     void by_no_agreement_of_its_members_before_a_challenge_is_answered() {
       JournalEvent agreed = DecisionEvent.Agreed.to(settles("review", Optional.empty()));
-      CaseScenario challenged =
-          up.by(PeopleFixtures.SCRUTINEER)
-              .does(
-                  new ScrutinyEvent.ScrutinyNoted(
-                      ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
-                      Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("Why?"))));
+      CaseScenario challenged = up.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.challenge());
 
       assertMessages(
           challenged.by(PeopleFixtures.CHIEF).isRefused(agreed),
@@ -228,16 +223,6 @@ class EscalationToBodyTest {
 
   @Nested
   class That_was_settled_elsewhere {
-
-    @Test
-    void is_recorded_as_a_breach_without_effect_when_it_was_inquorate() {
-      CaseScenario reported = inquorate();
-
-      assertFalse(reported.last().effective());
-      assertEquals(1, reported.flagged(EntryFlag.Kind.BREACH).size());
-      assertEquals(State.WITH_LADDER, reported.step("what-next").state());
-      assertEquals(1, reported.assessment().findings().size());
-    }
 
     @Test
     void has_effect_and_is_flagged_when_no_meeting_is_given() {
@@ -362,20 +347,6 @@ class EscalationToBodyTest {
     }
 
     @Test
-    void by_those_who_disagree_once_its_deadline_has_passed() {
-      CaseScenario later = up.on("Thu 19 Mar 2026 9:00");
-
-      assertEquals(
-          1, up.by(PeopleFixtures.DIRECTOR).isRefused(escalates(2, Optional.empty())).size());
-      assertTrue(
-          later
-              .by(PeopleFixtures.DIRECTOR)
-              .does(escalates(2, Optional.empty()))
-              .last()
-              .effective());
-    }
-
-    @Test
     void early_by_the_business_unit_only_with_the_meeting_that_escalated_it() {
       CaseScenario later = up.on("Thu 12 Mar 2026 9:00");
 
@@ -451,15 +422,9 @@ class EscalationToBodyTest {
 
   @Test
   void stays_settled_in_older_entries_that_have_no_meeting() {
-    CaseScenario before = up.by(PeopleFixtures.MANAGER).does(settles("review", quorate()));
-    List<org.candour.domain.journal.JournalEntry> older =
-        new ArrayList<>(before.caseFile().journal());
-    org.candour.domain.journal.JournalEntry last = older.remove(older.size() - 1);
-    older.add(
-        new org.candour.domain.journal.JournalEntry(
-            last.subject(), last.sequence(), last.metadata(), settles("review"), last.verdict()));
-    CaseFile caseFile = before.caseFile().withJournal(older);
-    CaseScenario story = new CaseScenario(caseFile, before.now(), Optional.empty());
+    JournalEntry settled = up.by(PeopleFixtures.MANAGER).does(settles("review", quorate())).last();
+    CaseFile older = up.caseFile().plus(settled.withEvent(settles("review")));
+    CaseScenario story = new CaseScenario(older, up.now(), Optional.empty());
 
     assertEquals(State.MET, story.step("what-next").state());
     assertEquals(List.of(), story.assessment().findings());

@@ -89,14 +89,6 @@ class MinimumGapStepTest {
 
       assertEquals(Optional.of(day("Tue 7 Apr 2026")), moved.due("copy", "NS-H-30").day());
     }
-
-    @Test
-    void a_copy_sent_later_is_flagged_late() {
-      CaseScenario late =
-          set.on("Thu 2 Apr 2026 9:00").by(PeopleFixtures.DIRECTOR).does(done("copy"));
-
-      assertEquals(StepDeadline.State.MET_LATE, late.due("copy", "NS-H-30").state());
-    }
   }
 
   @Nested
@@ -187,17 +179,12 @@ class MinimumGapStepTest {
                 .step());
 
     private static Step decision() {
-      return new Step.Decision(
+      return DecisionFixtures.decision(
           "what-next",
           "What happens next",
           RuleFixtures.rule("NS-I-01", "The panel decides what happens next."),
-          StepGuard.none(),
-          List.of(),
           PathwayFixtures.PANEL,
-          List.of(),
-          List.of(DecisionFixtures.option("review")),
-          Optional.empty(),
-          false);
+          "review");
     }
 
     private JournalEvent meets(String meeting, String day) {

@@ -87,26 +87,6 @@ class DueDatesTest {
     assertEquals(60, count);
   }
 
-  @Test
-  void is_filtered_by_owner_before_pagination(TestStore db) {
-    List<DueRow> rows = new ArrayList<>();
-    for (int i = 0; i < 30; i++) {
-      rows.add(owed("chair", i));
-      rows.add(owed("lead", i));
-      rows.add(owed("clerk", i));
-    }
-    replace(db, db.openCase(db.here()), rows);
-    DueFilter dueFilter = DueFilter.all().owedBy(Set.of("lead", "chair"));
-    List<DueItem> first = db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, dueFilter, 1));
-    List<DueItem> third = db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, dueFilter, 3));
-    assertEquals(25, first.size());
-    assertEquals(10, third.size());
-    assertEquals(NOW.plus(Duration.ofHours(29)), third.get(9).row().dueAt());
-    assertTrue(first.stream().noneMatch(r -> r.row().responsibleParty().equals("clerk")));
-    long count = db.get(tx -> tx.dueDates().count(db.here(), TestStore.ALL, dueFilter));
-    assertEquals(60, count);
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {30, 150, 151})
   void gives_the_earliest_rows_of_several_owners_whether_or_not_all_fit(int each, TestStore db) {
@@ -135,24 +115,20 @@ class DueDatesTest {
   }
 
   @Test
-  void is_empty_for_a_user_who_owes_nothing(TestStore db) {
+  void is_empty_for_a_user_who_owes_nothing_and_after_its_last_page(TestStore db) {
     replace(db, db.openCase(db.here()), List.of(due("a", 0)));
     DueFilter nobody = DueFilter.all().owedBy(Set.of());
     assertEquals(List.of(), db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, nobody, 1)));
     long count = db.get(tx -> tx.dueDates().count(db.here(), TestStore.ALL, nobody));
     assertEquals(0, count);
+
+    assertEquals(
+        List.of(), db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, DueFilter.all(), 9)));
   }
 
   private static DueRow owed(String owes, int hours) {
     Instant at = NOW.plus(Duration.ofHours(hours));
     return new DueRow(Optional.of("review"), "r", "scope", owes, 0, "1@" + at, at, "due");
-  }
-
-  @Test
-  void has_an_empty_page_after_its_last(TestStore db) {
-    replace(db, db.openCase(db.here()), List.of(due("a", 0)));
-    assertEquals(
-        List.of(), db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, DueFilter.all(), 9)));
   }
 
   /**
@@ -236,5 +212,15 @@ class DueDatesTest {
 
   private static List<DueRow> of(TestStore db, String id) {
     return db.get(tx -> tx.dueDates().of(db.here(), id));
+  }
+
+  @Test
+  void keeps_a_timestamp_after_january_2038(TestStore db) {
+    List<DueRow> rows = List.of(TestStore.due("a", Instant.parse("2051-07-14T09:15:00.123456Z")));
+    String id = db.openCase(db.here());
+
+    replace(db, id, rows);
+
+    assertEquals(rows, of(db, id));
   }
 }

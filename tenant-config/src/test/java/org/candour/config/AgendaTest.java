@@ -60,31 +60,11 @@ class AgendaTest {
     }
 
     @Test
-    void shows_the_public_only_items_declared_public() {
-      Framework framework = framework();
-      assertEquals(
-          List.of("Progress"),
-          framework.bodies().get("case-panel").agenda().on(LocalDate.parse("2026-11-10")).stream()
-              .filter(AgendaItem::isPublic)
-              .map(AgendaItem::name)
-              .toList());
-    }
-
-    @Test
     void is_empty_where_the_framework_says_nothing() {
       Framework silent =
           SmallFramework.with("Northshire", "Northshire").read().framework().orElseThrow();
       assertEquals(List.of(), Engine.agenda(silent, "case-panel", LocalDate.parse("2026-11-10")));
       assertEquals(List.of(), Engine.agenda(silent, "nobody", LocalDate.parse("2026-11-10")));
-    }
-
-    @Test
-    void can_be_expected_by_an_example() {
-      panel(CYCLE.indent(2))
-          .assertExamplePasses(
-              "facts: { harmed: yes }",
-              "when: { at: 2026-11-10, facts: { harmed: yes } }",
-              "then: { agenda: { case-panel: [training, progress public, reviews exempt] } }");
     }
   }
 

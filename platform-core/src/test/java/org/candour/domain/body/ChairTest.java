@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.quorum.Headcount;
+import org.candour.engine.RecordCopy;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -47,17 +49,8 @@ class ChairTest {
 
   /** Copies an attendee into a seat that neither counts towards the quorum nor votes. */
   private static Attendee asNonVoting(Attendee attendee) {
-    return new Attendee(
-        attendee.person(),
-        attendee.agency(),
-        attendee.agencyTags(),
-        attendee.posts(),
-        attendee.seat(),
-        attendee.seatTags(),
-        attendee.as(),
-        attendee.mode(),
-        attendee.shownAs(),
-        new SeatTerms("Seat", attendee.agency(), 1, false, false));
+    return RecordCopy.with(
+        attendee, "terms", new SeatTerms("Seat", attendee.agency(), 1, false, false));
   }
 
   @Nested
@@ -147,9 +140,7 @@ class ChairTest {
   @Nested
   @DisplayName("Kent: yearly among the partners, beginning with the council (KE-B-01, 02)")
   class Rotating {
-    private final ChairRule rule =
-        ChairRotatesFixture.of(
-            List.of("council", "police", "health"), Period.ofYears(1), LocalDate.of(2020, 3, 1));
+    private final ChairRule rule = rotating(Period.ofYears(1));
 
     @ParameterizedTest(name = "on {0} it is {1}")
     @CsvSource({
@@ -178,9 +169,8 @@ class ChairTest {
 
     @Test
     void a_turn_lasts_at_least_a_day() {
-      List<String> agencies = List.of("council");
-      assertThrows(
-          IllegalArgumentException.class, () -> ChairRotatesFixture.of(agencies, Period.ZERO, DAY));
+
+      assertThrows(IllegalArgumentException.class, () -> rotating(Period.ZERO));
     }
   }
 
@@ -342,5 +332,11 @@ class ChairTest {
             List.of(asNonVoting(member), member),
             attendee ->
                 attendee.terms().counts() ? Optional.empty() : Optional.of("does not count")));
+  }
+
+  private static ChairRule rotating(Period period) {
+    List<ChairTurn> turns =
+        Stream.of("council", "police", "health").map(ChairTurn::ofAgency).toList();
+    return new ChairRotates(turns, period, LocalDate.of(2020, 3, 1), ChairTerm.Ends.HARD, false);
   }
 }

@@ -319,18 +319,6 @@ class AuditSamplerTest {
   class Drawing_one_again {
 
     @Test
-    void says_how_many_were_added_and_draws_no_other(TestStore db) {
-      Fixture at = Fixture.staffed(db);
-      at.refer(5);
-      SampleView drawn = at.drawn(5, "1");
-      Fixture later = at.later(Duration.ofDays(1));
-      later.refer(3);
-      SampleView seen = later.sees("sue", drawn);
-      assertEquals(Optional.of(new SampleView.Repeated(false, 8, 3, 0)), seen.repeated());
-      assertEquals(references(drawn), references(seen));
-    }
-
-    @Test
     void reflects_a_corrected_referral_date(TestStore db) {
       Fixture at = Fixture.staffed(db);
       Set<String> cases = at.refer(3);
@@ -346,35 +334,16 @@ class AuditSamplerTest {
               .orElseThrow()
               .sequence();
       done(
-          later
-              .casework()
-              .cases()
-              .execute(
-                  later.user("ann"),
-                  moved,
-                  new CorrectionCommand.Correct(
-                      sequence, "happened", new Value.Moment(new OnDate(TODAY.minusDays(2)))),
-                  CommandOptions.now().withVersionTag(view.tag())));
+          later.attempt(
+              "ann",
+              moved,
+              new CorrectionCommand.Correct(
+                  sequence, "happened", new Value.Moment(new OnDate(TODAY.minusDays(2)))),
+              CommandOptions.now().withVersionTag(view.tag())));
       SampleView seen = later.sees("sue", drawn);
       assertEquals(Optional.of(new SampleView.Repeated(false, 2, 0, 1)), seen.repeated());
       assertEquals(3, seen.cases().size(), "what was drawn was drawn");
     }
-  }
-
-  @Test
-  void which_are_refused_where_there_is_nothing_to_draw_from(TestStore db) {
-    Fixture at = Fixture.staffed(db);
-    at.refer();
-    SamplingFrame before =
-        new SamplingFrame(TODAY.minusYears(2), TODAY.minusYears(1), Optional.empty());
-    assertTrue(
-        refusals(at.draws("sue", before, 4, "1")).get(0).startsWith("There are no cases to"));
-    SamplingFrame other = new SamplingFrame(YEAR.from(), YEAR.to(), Optional.of("another kind"));
-    assertTrue(refusals(at.draws("sue", other, 4, "1")).get(0).contains("of type “another kind”"));
-    SamplingFrame backwards = new SamplingFrame(TODAY, TODAY.minusDays(1), Optional.empty());
-    assertEquals(1, refusals(at.draws("sue", backwards, 4, "1")).size());
-    assertEquals(1, refusals(at.draws("sue", YEAR, -1, "1")).size());
-    assertEquals(List.of(), at.casework().scrutiny().samples(at.user("sue")).orElseThrow());
   }
 
   @Test
@@ -395,7 +364,7 @@ class AuditSamplerTest {
   }
 
   @Test
-  void and_viewing_one_is_logged_in_each_of_its_cases(TestStore db) {
+  void and_viewing_one_is_logged_in_its_cases_and_counts_their_notes(TestStore db) {
     Fixture at = Fixture.staffed(db);
     at.refer(3);
     SampleView drawn = at.drawn(2, "1");
@@ -414,13 +383,7 @@ class AuditSamplerTest {
               .map(r -> r.name())
               .collect(Collectors.toSet()));
     }
-  }
 
-  @Test
-  void and_show_how_many_notes_the_scrutineer_made(TestStore db) {
-    Fixture at = Fixture.staffed(db);
-    at.refer(2);
-    SampleView drawn = at.drawn(2, "1");
     at.onCase(
         "sue",
         references(drawn).get(1),

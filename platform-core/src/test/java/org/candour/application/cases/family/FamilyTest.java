@@ -133,14 +133,7 @@ class FamilyTest {
   void keeps_every_detail_out_of_the_hash_chain_so_that_it_can_be_erased(TestStore db) {
     Scenario scenario = Scenario.on(db);
     JournalEntry added =
-        scenario
-            .fixture()
-            .casework()
-            .cases()
-            .view(scenario.user(), scenario.referred().reference())
-            .orElseThrow()
-            .history()
-            .get(4);
+        scenario.fixture().view("ann", scenario.referred().reference()).history().get(4);
     assertThat(added.event().answers().values())
         .hasSize(6)
         .allMatch(Value.Personal.class::isInstance);
@@ -201,18 +194,13 @@ class FamilyTest {
   }
 
   @Test
-  void is_found_by_a_relatives_name_or_date_of_birth(TestStore db) {
+  void is_found_by_a_relative_in_a_search_and_in_the_duplicate_referral_check(TestStore db) {
     Scenario scenario = Scenario.on(db);
 
     for (String text : List.of("sian obrien", "O'Brien", "Reed", "2/6/1999", "Sian 2 June 1999")) {
       assertThat(scenario.search(text)).as(text).containsExactly(scenario.referred().reference());
     }
     assertThat(scenario.search("3/6/1999")).isEmpty();
-  }
-
-  @Test
-  void is_found_by_the_duplicate_referral_check(TestStore db) {
-    Scenario scenario = Scenario.on(db);
 
     assertThat(scenario.referredBefore("Oscar Price", "name=Sian Mary OBrien"))
         .as("same mother")
