@@ -30,11 +30,10 @@ record SetAsideEventMapper(CommandContext context) {
             .request()
             .open(typed)
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity(
-                                "instead", "You do not have access to a case with that reference.")
-                            .withRemedy("Check the reference, or leave it blank.")));
+                RollbackException.refusal(
+                    Reason.integrity(
+                            "instead", "You do not have access to a case with that reference.")
+                        .withRemedy("Check the reference, or leave it blank.")));
     if (other.assessment().mistake().isPresent()) {
       throw RollbackException.refused(
           Reason.integrity("instead", "That case was also opened by mistake.")

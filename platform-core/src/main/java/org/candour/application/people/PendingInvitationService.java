@@ -73,9 +73,7 @@ public record PendingInvitationService(CommandRunner runner, QueryRunner queries
   }
 
   private List<PartnershipId> partnershipsWith(String address) {
-    return queries
-        .store()
-        .inTransactionWithRetry(tx -> tx.appointments().partnershipsWithAddress(address));
+    return queries.inTransactionWithRetry(tx -> tx.appointments().partnershipsWithAddress(address));
   }
 
   private static Optional<InvitedPerson> invitee(

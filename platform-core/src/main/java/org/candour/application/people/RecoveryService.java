@@ -128,12 +128,10 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
         .findFirst()
         .or(() -> all.stream().reduce((earlier, later) -> later))
         .orElseThrow(
-            () ->
-                RollbackException.refused(
-                    Reason.integrity(
-                            "partnership", "This partnership has never had a business unit.")
-                        .withRemedy(
-                            "Create a new link for its first administrator, in the list of partnerships.")));
+            RollbackException.refusal(
+                Reason.integrity("partnership", "This partnership has never had a business unit.")
+                    .withRemedy(
+                        "Create a new link for its first administrator, in the list of partnerships.")));
   }
 
   private static IssuedInvitationLink issue(PartnershipJournal journal, PeopleCommand command) {
@@ -171,9 +169,8 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
             authority(journal)
                 .framework()
                 .orElseThrow(
-                    () ->
-                        RollbackException.refused(
-                            Reason.integrity("partnership", "No policy is in force yet."))));
+                    RollbackException.refusal(
+                        Reason.integrity("partnership", "No policy is in force yet."))));
     return Engine.roster(after.entries(), Instant.MAX);
   }
 

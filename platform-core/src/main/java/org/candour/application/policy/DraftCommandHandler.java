@@ -78,10 +78,9 @@ record DraftCommandHandler(DraftQueries queries) {
         queries
             .published(version)
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity("version", "There is no version " + version + ".")
-                            .withRemedy("Select a published version.")));
+                RollbackException.refusal(
+                    Reason.integrity("version", "There is no version " + version + ".")
+                        .withRemedy("Select a published version.")));
     int base = queries.madeFrom(version).orElseGet(() -> Math.max(version, queries.inForce()));
     return begin(
         beginDraft.text().map(own -> new PolicyText(own, "")).orElse(from),
@@ -95,10 +94,9 @@ record DraftCommandHandler(DraftQueries queries) {
             .filter(templateView -> templateView.id().equals(beginWithTemplate.template()))
             .findFirst()
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity("template", "That template could not be found.")
-                            .withRemedy("Select a template from the list.")));
+                RollbackException.refusal(
+                    Reason.integrity("template", "That template could not be found.")
+                        .withRemedy("Select a template from the list.")));
     return begin(
         template.policy(),
         queries.inForce(),
@@ -166,10 +164,9 @@ record DraftCommandHandler(DraftQueries queries) {
         queries
             .text(draft.id(), reviseDraft.seen())
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity("seen", "That revision of the draft could not be found.")
-                            .withRemedy("Open the draft again and make your change there.")));
+                RollbackException.refusal(
+                    Reason.integrity("seen", "That revision of the draft could not be found.")
+                        .withRemedy("Open the draft again and make your change there.")));
     PolicyText newest = reviseDraft.seen() == draft.revision() ? seen : queries.newest(draft);
     return save(
         draft,

@@ -110,27 +110,16 @@ public record Field(
 
   /** Returns a copy with this maximum number of group members. */
   public Field upTo(int members) {
-    return new Field(
-        id,
-        label,
-        hint,
-        kind,
-        options,
-        personal,
-        none,
-        open,
-        parts,
-        allowsFuture,
-        members,
-        notBefore,
-        factRules,
-        means);
+    return with(label, hint, members, means);
   }
 
   /** Returns a copy with this text appended to the hint. */
   public Field withHint(String text) {
-    return worded(
-        label, Optional.of(hint.map(existingHint -> existingHint + " ").orElse("") + text));
+    return with(
+        label,
+        Optional.of(hint.map(existingHint -> existingHint + " ").orElse("") + text),
+        maxRows,
+        means);
   }
 
   /** Returns a copy with the settings that only a fact has. */
@@ -154,21 +143,7 @@ public record Field(
 
   /** Returns a copy that declares this meaning. */
   public Field meaning(Meaning declared) {
-    return new Field(
-        id,
-        label,
-        hint,
-        kind,
-        options,
-        personal,
-        none,
-        open,
-        parts,
-        allowsFuture,
-        maxRows,
-        notBefore,
-        factRules,
-        Optional.of(declared));
+    return with(label, hint, maxRows, Optional.of(declared));
   }
 
   /** Returns the declared meaning, or else the guessed one. */
@@ -409,10 +384,10 @@ public record Field(
 
   /** Returns a copy with another label. */
   public Field withLabel(String other) {
-    return worded(other, hint);
+    return with(other, hint, maxRows, means);
   }
 
-  private Field worded(String label, Optional<String> hint) {
+  private Field with(String label, Optional<String> hint, int maxRows, Optional<Meaning> means) {
     return new Field(
         id,
         label,

@@ -84,34 +84,12 @@ public record PathwayQuestion(
         field
             .upTo(number.get())
             .withHint("Add one entry for each of these, in the same order. " + listed);
-    return new PathwayQuestion(
-        sized,
-        rule,
-        onlyFor,
-        onlyWhen,
-        mustBe,
-        each,
-        unlessAnswered,
-        prefill,
-        newlyRequired,
-        document,
-        replacedBy);
+    return with(sized, rule, replacedBy);
   }
 
   /** Returns a copy that forms no longer ask. */
   public PathwayQuestion replacedBy(Replacement replacement) {
-    return new PathwayQuestion(
-        field,
-        rule,
-        onlyFor,
-        onlyWhen,
-        mustBe,
-        each,
-        unlessAnswered,
-        prefill,
-        newlyRequired,
-        document,
-        Optional.of(replacement));
+    return with(field, rule, Optional.of(replacement));
   }
 
   /** Whether forms ask it. Otherwise it is never required, though an answer is still accepted. */
@@ -279,9 +257,13 @@ public record PathwayQuestion(
 
   /** Returns a copy that need not be answered, with a hint that says why. */
   public PathwayQuestion optional(String hint) {
+    return with(field.withHint(hint), Optional.empty(), replacedBy);
+  }
+
+  private PathwayQuestion with(Field field, Optional<Rule> rule, Optional<Replacement> replacedBy) {
     return new PathwayQuestion(
-        field.withHint(hint),
-        Optional.empty(),
+        field,
+        rule,
         onlyFor,
         onlyWhen,
         mustBe,

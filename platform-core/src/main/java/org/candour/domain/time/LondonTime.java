@@ -34,6 +34,10 @@ public final class LondonTime {
 
   private LondonTime() {}
 
+  public static Instant at(LocalDate day, LocalTime time) {
+    return day.atTime(time).atZone(LONDON).toInstant();
+  }
+
   /** Returns the first instant of a day in London. */
   public static Instant startOf(LocalDate day) {
     return day.atStartOfDay(LONDON).toInstant();

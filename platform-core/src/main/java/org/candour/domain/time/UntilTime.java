@@ -18,7 +18,7 @@ public record UntilTime(Limit of, LocalTime time) implements Limit {
   @Override
   public DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar) {
     DeadlineCalculation deadlineCalculation = of.from(anchor, calendar);
-    Instant last = deadlineCalculation.day().atTime(time).atZone(LondonTime.LONDON).toInstant();
+    Instant last = LondonTime.at(deadlineCalculation.day(), time);
     return new DeadlineCalculation(
         anchor,
         this,

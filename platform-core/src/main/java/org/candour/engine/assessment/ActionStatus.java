@@ -127,24 +127,7 @@ public record ActionStatus(
   ActionStatus unlinkedUnlessIn(Set<String> recommendationIds) {
     return recommendation.filter(id -> !recommendationIds.contains(id)).isEmpty()
         ? this
-        : new ActionStatus(
-            action,
-            sequence,
-            review,
-            step,
-            Optional.empty(),
-            agency,
-            person,
-            dates,
-            movedBecause,
-            sharedBy,
-            description,
-            agreed,
-            state,
-            updates,
-            impact,
-            type,
-            acceptedAt);
+        : with(Optional.empty(), state, updates, impact, acceptedAt);
   }
 
   ActionStatus changed(ActionChanged actionChanged, LocalDate on) {
@@ -173,45 +156,16 @@ public record ActionStatus(
   ActionStatus withUpdate(Update update, boolean fromOwner) {
     List<Update> more = new java.util.ArrayList<>(updates);
     more.add(update);
-    return new ActionStatus(
-        action,
-        sequence,
-        review,
-        step,
+    return with(
         recommendation,
-        agency,
-        person,
-        dates,
-        movedBecause,
-        sharedBy,
-        description,
-        agreed,
         update.resultingState(),
         more,
         impact,
-        type,
         fromOwner ? acceptedAt.or(() -> Optional.of(update.sequence())) : acceptedAt);
   }
 
   ActionStatus withImpact(ActionImpact changed) {
-    return new ActionStatus(
-        action,
-        sequence,
-        review,
-        step,
-        recommendation,
-        agency,
-        person,
-        dates,
-        movedBecause,
-        sharedBy,
-        description,
-        agreed,
-        state,
-        updates,
-        changed,
-        type,
-        acceptedAt);
+    return with(recommendation, state, updates, changed, acceptedAt);
   }
 
   /** Returns the latest check since the action was signed off as completed. */
@@ -290,5 +244,31 @@ public record ActionStatus(
     return PlanRules.actionTypesOf(review).stream()
         .filter(each -> type.map(each.id()::equals).orElse(true))
         .findFirst();
+  }
+
+  private ActionStatus with(
+      Optional<String> recommendation,
+      State state,
+      List<Update> updates,
+      ActionImpact impact,
+      Optional<Long> acceptedAt) {
+    return new ActionStatus(
+        action,
+        sequence,
+        review,
+        step,
+        recommendation,
+        agency,
+        person,
+        dates,
+        movedBecause,
+        sharedBy,
+        description,
+        agreed,
+        state,
+        updates,
+        impact,
+        type,
+        acceptedAt);
   }
 }

@@ -268,7 +268,7 @@ public record CaseEntryFormatter(
   }
 
   private static Field builtInText(String id) {
-    return new Field(
+    return Field.ofPersonal(
         id,
         switch (id) {
           case "why", "reason" -> "Reason";
@@ -279,10 +279,7 @@ public record CaseEntryFormatter(
           case ErasureEvent.ValuesErased.DRAFTS -> "Drafts erased";
           default -> FrameworkNames.builtInLabel(id);
         },
-        Optional.empty(),
-        FieldKind.NARRATIVE,
-        List.of(),
-        true);
+        FieldKind.NARRATIVE);
   }
 
   /**

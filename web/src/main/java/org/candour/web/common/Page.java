@@ -100,18 +100,7 @@ public record Page(
 
   /** Returns a copy with no menu or breadcrumbs, for a user who has only this page to deal with. */
   public Page withoutNavigation() {
-    return new Page(
-        title,
-        failed,
-        partnership,
-        home,
-        policy,
-        user,
-        contact,
-        List.of(),
-        List.of(),
-        banner,
-        closed);
+    return with(failed, List.of(), List.of(), banner);
   }
 
   /** Returns a copy whose menu omits a section, unless the page is in it. */
@@ -119,39 +108,30 @@ public record Page(
     String href = besideHome(section.path());
     List<Link> rest =
         menu.stream().filter(link -> link.active() || !link.href().equals(href)).toList();
-    return new Page(
-        title, failed, partnership, home, policy, user, contact, rest, crumbs, banner, closed);
+    return with(failed, rest, crumbs, banner);
   }
 
   /** Returns a copy with these breadcrumbs. */
   public Page withBreadcrumbs(Link... above) {
-    return new Page(
-        title,
-        failed,
-        partnership,
-        home,
-        policy,
-        user,
-        contact,
-        menu,
-        List.of(above),
-        banner,
-        closed);
+    return with(failed, menu, List.of(above), banner);
   }
 
   /** Returns a copy with the error state set. */
   public Page failing(boolean fails) {
-    return new Page(
-        title, fails, partnership, home, policy, user, contact, menu, crumbs, banner, closed);
+    return with(fails, menu, crumbs, banner);
   }
 
   /** Returns a copy with this flash message. */
   public Page withBanner(String done) {
-    return new Page(
-        title, failed, partnership, home, policy, user, contact, menu, crumbs, done, closed);
+    return with(failed, menu, crumbs, done);
   }
 
   public boolean bannerIsWarning() {
     return FlashMessage.isWarning(banner());
+  }
+
+  private Page with(boolean failed, List<Link> menu, List<Link> crumbs, String banner) {
+    return new Page(
+        title, failed, partnership, home, policy, user, contact, menu, crumbs, banner, closed);
   }
 }

@@ -125,9 +125,8 @@ record AuditCommandHandler(
             .open(reference)
             .flatMap(other -> AuditView.of(context.request(), other))
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.input("from", "Select an audit that you can open.")));
+                RollbackException.refusal(
+                    Reason.input("from", "Select an audit that you can open.")));
     context.request().logAccess(ReadKind.CASE, source.caseView().id());
     Map<String, AuditQuestion> questions = new LinkedHashMap<>();
     Stream.concat(

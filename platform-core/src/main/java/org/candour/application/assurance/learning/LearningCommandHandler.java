@@ -56,9 +56,8 @@ record LearningCommandHandler(
             .review(command.review())
             .filter(found -> view.reads(found.review()))
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.input("review", "Select a review that you can read in full.")));
+                RollbackException.refusal(
+                    Reason.input("review", "Select a review that you can read in full.")));
     if (command instanceof LearningCommand.SendSurvey send) {
       return sendSurvey(send, review);
     }
@@ -258,11 +257,9 @@ record LearningCommandHandler(
         .filter(step -> step.step().items().survey().equals(Optional.of(audience)))
         .findFirst()
         .orElseThrow(
-            () ->
-                RollbackException.refused(
-                    Reason.input(
-                        "audience",
-                        "The policy has no survey of " + audience.code() + " for this.")));
+            RollbackException.refusal(
+                Reason.input(
+                    "audience", "The policy has no survey of " + audience.code() + " for this.")));
   }
 
   private List<SurveyLinkIssuer.Issued> sendSurvey(

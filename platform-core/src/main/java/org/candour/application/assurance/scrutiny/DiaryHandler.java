@@ -96,9 +96,8 @@ record DiaryHandler(CommandContext context) {
                         .meetings()
                         .find(context.partnership(), ids[0], ids[ids.length - 1])
                         .orElseThrow(
-                            () ->
-                                RollbackException.refused(
-                                    Reason.input("meeting", "Select a meeting from the list."))));
+                            RollbackException.refusal(
+                                Reason.input("meeting", "Select a meeting from the list."))));
     Map<String, Value> answers = new HashMap<>();
     ScrutinyAuditCommandHandler.put(
         answers,

@@ -69,9 +69,8 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
             .pathway(typeId)
             .filter(found -> authority.audits(context.person(), found))
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.authority("Your role does not carry out this type of audit.")));
+                RollbackException.refusal(
+                    Reason.authority("Your role does not carry out this type of audit.")));
     for (ScrutinyAudit audit : ScrutinyAudit.all(context.request())) {
       if (audit.review().type().id().equals(type.id()) && audit.submission().isEmpty()) {
         return audit.reference();

@@ -142,9 +142,7 @@ public record NoteService(QueryRunner queries) {
   /** Deletes the notes of people who have had no role in the partnership for a week. */
   public int purgeLeavers(PartnershipId partnership) {
     LocalDate day = LondonTime.dayOf(queries.now()).minusDays(GRACE_DAYS);
-    return queries
-        .store()
-        .inTransactionWithRetry(
-            tx -> tx.repository(NoteRepository.class).deleteForLeavers(partnership, day));
+    return queries.inTransactionWithRetry(
+        tx -> tx.repository(NoteRepository.class).deleteForLeavers(partnership, day));
   }
 }

@@ -174,12 +174,8 @@ public class ReferralDraftService {
   }
 
   public List<PartnershipId> partnershipsWithExpired() {
-    return queries
-        .store()
-        .inTransactionWithRetry(
-            tx ->
-                tx.repository(PendingWorkRepository.class)
-                    .withExpiredReferralDrafts(queries.now()));
+    return queries.inTransactionWithRetry(
+        tx -> tx.repository(PendingWorkRepository.class).withExpiredReferralDrafts(queries.now()));
   }
 
   /** Deletes expired drafts with their files, and expired receipts. */
@@ -224,13 +220,11 @@ public class ReferralDraftService {
   private <T> T withRoom(PartnershipId partnership, BiFunction<Store.Tx, DraftRoom, T> work) {
     List<String> erased = new ArrayList<>();
     T result =
-        queries
-            .store()
-            .inTransactionWithRetry(
-                tx -> {
-                  erased.clear();
-                  return work.apply(tx, room(partnership, tx, erased));
-                });
+        queries.inTransactionWithRetry(
+            tx -> {
+              erased.clear();
+              return work.apply(tx, room(partnership, tx, erased));
+            });
     erased.forEach(
         file -> new StoredFileService(queries.store(), storage).remove(partnership, file));
     return result;

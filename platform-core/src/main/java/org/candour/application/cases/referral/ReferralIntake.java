@@ -96,9 +96,8 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
             .filter(offered -> offered.id().equals(referral.type()))
             .findFirst()
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.input("type", "This form does not offer that type of review.")));
+                RollbackException.refusal(
+                    Reason.input("type", "This form does not offer that type of review.")));
     // The engine's own message would suggest names from the directory.
     if (!referral.agency().isEmpty()
         && framework().policyAgencies().stream()

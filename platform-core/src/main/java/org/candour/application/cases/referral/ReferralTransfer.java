@@ -56,11 +56,10 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
         framework
             .pathway(item.row().type())
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity("type", "The policy no longer has this type of review.")
-                            .withRemedy(
-                                "Refer the case yourself, with the date of receipt, and add this referral to it.")));
+                RollbackException.refusal(
+                    Reason.integrity("type", "The policy no longer has this type of review.")
+                        .withRemedy(
+                            "Refer the case yourself, with the date of receipt, and add this referral to it.")));
     String agency = confirmedAgency.orElse(sent.referral().agency());
     Optional<Reason> notPermitted = new PublicReferralRules(framework).refusal(type, agency);
     if (notPermitted.isPresent()) {
@@ -90,9 +89,8 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
             .pathway(command.type())
             .filter(ReviewType::isLedElsewhere)
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.input("type", "Select a type of review that another area leads.")));
+                RollbackException.refusal(
+                    Reason.input("type", "Select a type of review that another area leads.")));
     ReferralCommand.Refer original = sent.referral();
     ReferrerListing listed = ReferrerListing.add(context, original.agency(), original.answers());
     Map<String, Value> facts = new HashMap<>(original.facts());
@@ -142,9 +140,8 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
             .open(reference)
             .filter(found -> found.assessment().matter().isEmpty())
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.input("case", "Enter the reference of a case that you can open.")));
+                RollbackException.refusal(
+                    Reason.input("case", "Enter the reference of a case that you can open.")));
     var merger = new FamilyMerger(CommandContext.requireDeclarations(opened), sent, command);
     String id = keepAsSent(opened, agency, merger);
     merger.changes().forEach(change -> apply(context.openCase(reference), change));

@@ -88,10 +88,9 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
             .filter(asked -> asked.handedBack().isEmpty())
             .filter(asked -> asked.manager().equals(context.person()))
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity("step", "This return is not waiting for your approval.")
-                            .withRemedy("Reload the page. It may have changed.")));
+                RollbackException.refusal(
+                    Reason.integrity("step", "This return is not waiting for your approval.")
+                        .withRemedy("Reload the page. It may have changed.")));
     if (handBackReturn.reason().isBlank()) {
       throw RollbackException.refused(Reason.input("reason", "Enter what needs to change."));
     }

@@ -240,10 +240,9 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
     return find()
         .filter(found -> found.status().isOwed())
         .orElseThrow(
-            () ->
-                RollbackException.refused(
-                    Reason.integrity("agency", "This return is not outstanding.")
-                        .withRemedy("Reload the page. It may have been sent or closed.")));
+            RollbackException.refusal(
+                Reason.integrity("agency", "This return is not outstanding.")
+                    .withRemedy("Reload the page. It may have been sent or closed.")));
   }
 
   private Optional<AgencyReturn> find() {

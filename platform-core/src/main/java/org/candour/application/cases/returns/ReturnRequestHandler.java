@@ -323,9 +323,8 @@ final class ReturnRequestHandler {
             .step(command.step())
             .filter(found -> found.step().owner() instanceof Owner.ByAgency)
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.input("step", "Select a step that agencies answer.")));
+                RollbackException.refusal(
+                    Reason.input("step", "Select a step that agencies answer.")));
     if (step.state() == StepStatus.State.NOT_ASKED) {
       throw RollbackException.refused(
           Reason.integrity("step", "These returns are not needed in this case."));

@@ -144,11 +144,7 @@ public record WrittenAnswer(
               .map(
                   when ->
                       new Value.Moment(
-                          new AtInstant(
-                              when.day()
-                                  .atTime(date.time().get())
-                                  .atZone(LondonTime.LONDON)
-                                  .toInstant())));
+                          new AtInstant(LondonTime.at(when.day(), date.time().get()))));
     } catch (CellDateParser.InvalidDateException invalid) {
       return Optional.empty();
     }

@@ -77,9 +77,8 @@ public record UnderWayService(CommandRunner runner, QueryRunner queries) {
     UnderWayCase built =
         build(context, id, command)
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.input("type", "The policy has no such type of review.")));
+                RollbackException.refusal(
+                    Reason.input("type", "The policy has no such type of review.")));
     RollbackException.refuseIfAny(built.refusals());
     CaseRow row =
         new CaseCommandHandler(context)

@@ -2,6 +2,7 @@ package org.candour.application.common.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.candour.domain.rule.Reason;
 
 /** Rolls back the transaction and carries the outcome out to the caller. */
@@ -55,5 +56,10 @@ public final class RollbackException extends RuntimeException {
   @SuppressWarnings("unchecked")
   public <T> Outcome<T> outcome() {
     return (Outcome<T>) outcome.orElseThrow();
+  }
+
+  /** Supplies the refusal for a value that is missing. */
+  public static Supplier<RollbackException> refusal(Reason reason) {
+    return () -> refused(reason);
   }
 }

@@ -208,43 +208,34 @@ public final class ListRows {
 
     /** Returns a copy with the reason its last day is not a working day. */
     public WorkRow closed(Optional<String> why) {
-      return with(why, status, unassignedReason, task);
+      return with(mine, why, status, unassignedReason, task);
     }
 
     public WorkRow withMine(boolean own) {
-      return new WorkRow(
-          reference,
-          title,
-          stepName,
-          rule,
-          responsiblePartyName,
-          dueBefore,
-          overdue,
-          own,
-          outside,
-          closed,
-          status,
-          unassignedReason,
-          task);
+      return with(own, closed, status, unassignedReason, task);
     }
 
     /** Returns a copy with a status text. */
     public WorkRow withStatus(Optional<String> how) {
-      return with(closed, how, unassignedReason, task);
+      return with(mine, closed, how, unassignedReason, task);
     }
 
     /** Returns a copy with a warning that no one is appointed to do the work. */
     public WorkRow unassignedReason(Optional<String> message) {
-      return with(closed, status, message, task);
+      return with(mine, closed, status, message, task);
     }
 
     /** Returns a copy linked to a task in its case. */
     public WorkRow of(Task task) {
-      return with(closed, status, unassignedReason, Optional.of(task));
+      return with(mine, closed, status, unassignedReason, Optional.of(task));
     }
 
     private WorkRow with(
-        Optional<String> why, Optional<String> how, Optional<String> message, Optional<Task> task) {
+        boolean mine,
+        Optional<String> why,
+        Optional<String> how,
+        Optional<String> message,
+        Optional<Task> task) {
       return new WorkRow(
           reference,
           title,

@@ -208,4 +208,9 @@ public record QueryRunner(Store store, ReferenceDataCache cache, InstantSource c
     shown.ifPresent(result -> recording.of(request, row, result));
     return shown;
   }
+
+  /** Runs work that has no caller. */
+  public <T> T inTransactionWithRetry(Store.Work<T> work) {
+    return store.inTransactionWithRetry(work);
+  }
 }

@@ -9,7 +9,9 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.domain.body.Body;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -53,6 +55,11 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
   /** Returns who is in the business unit, and who scrutinises, now. */
   public Authority authority() {
     return data.authorityAt(now);
+  }
+
+  /** Returns who holds each role now, outside any case. */
+  public Owner.ResolutionContext seats() {
+    return caller.framework().seats(data.appointments().at(now), Facts.none());
   }
 
   public <R> R repository(Class<R> type) {

@@ -104,11 +104,10 @@ record BusinessCommandHandler(
                         .request()
                         .open(reference)
                         .orElseThrow(
-                            () ->
-                                RollbackException.refused(
-                                    Reason.input(
-                                        "reference",
-                                        "Enter the reference of a case that you have access to.")))
+                            RollbackException.refusal(
+                                Reason.input(
+                                    "reference",
+                                    "Enter the reference of a case that you have access to.")))
                         .row()
                         .id());
     return new ItemRaised(
@@ -237,11 +236,9 @@ record BusinessCommandHandler(
   private BusinessItem item(String id) {
     return view.item(id)
         .orElseThrow(
-            () ->
-                RollbackException.refused(
-                    Reason.integrity(
-                        "item",
-                        "That item is not on the agenda, or you do not have access to it.")))
+            RollbackException.refusal(
+                Reason.integrity(
+                    "item", "That item is not on the agenda, or you do not have access to it.")))
         .item();
   }
 

@@ -71,10 +71,9 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
     MinutesPart part =
         view.part(writeMinutes.part())
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity("part", "That section is not in these minutes.")
-                            .withRemedy("Select a section of the minutes.")));
+                RollbackException.refusal(
+                    Reason.integrity("part", "That section is not in these minutes.")
+                        .withRemedy("Select a section of the minutes.")));
     RollbackException.refuseIfAny(
         Field.ofPersonal("text", "Notes", FieldKind.NARRATIVE)
             .validate(new Value.Text(writeMinutes.text())));
@@ -123,11 +122,10 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
             .chair()
             .or(() -> confirmers.stream().findFirst())
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity(
-                                "chair", "There is no chair or member to confirm these minutes.")
-                            .withRemedy("Record the attendance and the chair first.")));
+                RollbackException.refusal(
+                    Reason.integrity(
+                            "chair", "There is no chair or member to confirm these minutes.")
+                        .withRemedy("Record the attendance and the chair first.")));
     Map<String, MinutesTextRow> rows = views().texts();
     Map<String, String> texts = new HashMap<>(MinutesViewBuilder.lastSentTexts(views().status()));
     rows.forEach((part, row) -> texts.put(part, row.content().utf8()));

@@ -39,15 +39,8 @@ public record AccountRequestNotifier(MailEnqueuer context) {
    */
   public void confirmed(PersonId person, long request) {
     OutboxRow row =
-        OutboxRow.of(
-            Ids.next(context.now()),
-            person,
-            MailKind.YOURS.code(),
-            journalId(),
-            CONFIRMED,
-            Long.toString(request),
-            context.now());
-    context.repository(OutboxRepository.class).put(context.partnership(), List.of(row));
+        context.row(person, MailKind.YOURS, journalId(), CONFIRMED, Long.toString(request));
+    context.put(List.of(row));
   }
 
   /** Warns a person that a link to move them to a new account went to another address. */
@@ -67,19 +60,11 @@ public record AccountRequestNotifier(MailEnqueuer context) {
             .filter(context.reachablePeople()::contains)
             .map(
                 person ->
-                    OutboxRow.of(
-                            Ids.next(context.now()),
-                            person,
-                            MailKind.YOURS.code(),
-                            journalId(),
-                            about,
-                            Long.toString(sequence),
-                            context.now())
+                    context
+                        .row(person, MailKind.YOURS, journalId(), about, Long.toString(sequence))
                         .unbatched(context.now()))
             .toList();
-    if (!rows.isEmpty()) {
-      context.repository(OutboxRepository.class).put(context.partnership(), rows);
-    }
+    context.put(rows);
   }
 
   static boolean handles(String about) {

@@ -73,17 +73,13 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
 
   private void enqueue(InvitedPerson invitedPerson, String about) {
     OutboxRow row =
-        OutboxRow.of(
-            Ids.next(context.now()),
+        context.row(
             invitedPerson.person(),
-            MailKind.INVITED.code(),
+            MailKind.INVITED,
             Ids.ofPartnership(context.partnership()),
             about,
-            Long.toString(invitedPerson.sequence()),
-            context.now());
-    context
-        .repository(OutboxRepository.class)
-        .put(context.partnership(), List.of(row.unbatched(context.now())));
+            Long.toString(invitedPerson.sequence()));
+    context.put(List.of(row.unbatched(context.now())));
   }
 
   /** Generates a link to be passed on manually. */

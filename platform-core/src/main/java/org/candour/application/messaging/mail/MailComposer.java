@@ -69,10 +69,7 @@ record MailComposer(MailEnqueuer context) {
       return Optional.empty();
     }
     Optional<PersonRow> recipient =
-        context.tx().appointments().people(context.partnership()).stream()
-            .filter(person -> person.person().equals(first.person()))
-            .filter(person -> person.address().isPresent())
-            .findFirst();
+        context.person(first.person()).filter(person -> person.address().isPresent());
     if (recipient.isEmpty()) {
       end(rows, OutboxRow.State.FAILED, MailFailure.NO_ADDRESS.code());
     }

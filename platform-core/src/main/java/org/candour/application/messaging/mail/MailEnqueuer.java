@@ -1,19 +1,19 @@
 package org.candour.application.messaging.mail;
 
-import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.request.LoadedCase;
-import java.util.Optional;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.admin.SandboxId;
 import org.candour.domain.tenancy.PartnershipId;
@@ -44,13 +44,20 @@ public record MailEnqueuer(
   }
 
   public <R> R repository(Class<R> type) {
-    return tx.repository(type); }
+    return tx.repository(type);
+  }
 
-public Optional<CaseRow> caseById(String id) { return tx.cases().byId(partnership, id); }
+  public Optional<CaseRow> caseById(String id) {
+    return tx.cases().byId(partnership, id);
+  }
 
-public LoadedCase load(CaseRow row) { return data.cases().load(row, now); }
+  public LoadedCase load(CaseRow row) {
+    return data.cases().load(row, now);
+  }
 
-public LoadedCase load(String caseId) { return data.cases().load(caseId, now); }
+  public LoadedCase load(String caseId) {
+    return data.cases().load(caseId, now);
+  }
 
   /**
    * Returns the people who can be emailed. Always empty in a sandbox, whose users are demo users.
@@ -93,9 +100,7 @@ public LoadedCase load(String caseId) { return data.cases().load(caseId, now); }
     return people.stream()
         .filter(reachablePeople()::contains)
         .distinct()
-        .map(
-            person ->
-                OutboxRow.of(Ids.next(now), person, kind.code(), subject, about, occurrence, now))
+        .map(person -> row(person, kind, subject, about, occurrence))
         .map(row -> standaloneIfRequired(kind, row))
         .toList();
   }
@@ -116,5 +121,15 @@ public LoadedCase load(String caseId) { return data.cases().load(caseId, now); }
       case NOTICE, PAPERS -> row.unbatched(now);
       default -> row;
     };
+  }
+
+  OutboxRow row(PersonId person, MailKind kind, String subject, String about, String occurrence) {
+    return OutboxRow.of(Ids.next(now), person, kind.code(), subject, about, occurrence, now);
+  }
+
+  Optional<PersonRow> person(PersonId person) {
+    return tx.appointments().people(partnership).stream()
+        .filter(row -> row.person().equals(person))
+        .findFirst();
   }
 }

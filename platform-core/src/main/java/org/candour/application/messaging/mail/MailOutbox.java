@@ -4,6 +4,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
@@ -98,15 +99,9 @@ public class MailOutbox {
   }
 
   private static OutboxRepository.Ready ready(Instant now) {
-    Instant today = LondonTime.dayOf(now).atTime(DIGEST_TIME).atZone(LondonTime.LONDON).toInstant();
-    Instant daily =
-        now.isBefore(today)
-            ? LondonTime.dayOf(now)
-                .minusDays(1)
-                .atTime(DIGEST_TIME)
-                .atZone(LondonTime.LONDON)
-                .toInstant()
-            : today;
+    LocalDate day = LondonTime.dayOf(now);
+    Instant today = LondonTime.at(day, DIGEST_TIME);
+    Instant daily = now.isBefore(today) ? LondonTime.at(day.minusDays(1), DIGEST_TIME) : today;
     return new OutboxRepository.Ready(
         now, now.minus(MailEnqueuer.QUIET_PERIOD), now.minus(MAX_BATCH_DELAY), daily);
   }

@@ -69,15 +69,13 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     return data.telephone(person)
         .or(this::officeTelephone)
         .map(number -> new MailSender(name, role, "Telephone: " + number, "ring me"))
-        .or(() -> address(person).map(address -> new MailSender(name, role, address, "email me")))
+        .or(
+            () ->
+                context
+                    .person(person)
+                    .flatMap(PersonRow::address)
+                    .map(address -> new MailSender(name, role, address, "email me")))
         .orElseGet(() -> new MailSender(name, role, "", "contact me"));
-  }
-
-  private Optional<String> address(PersonId person) {
-    return context.tx().appointments().people(context.partnership()).stream()
-        .filter(row -> row.person().equals(person))
-        .findFirst()
-        .flatMap(PersonRow::address);
   }
 
   private MailSender businessUnit() {

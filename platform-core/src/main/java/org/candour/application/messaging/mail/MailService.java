@@ -66,18 +66,16 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
    * who no longer are. Idempotent.
    */
   public void updateInvitations(PartnershipId partnership) {
-    queries
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              Instant now = Clocks.now(queries.clock(), partnership, tx);
-              PartnershipData data = new PartnershipData(partnership, tx, queries.cache(), now);
-              if (!data.closed()) {
-                new MeetingInvitationNotifier(new MailEnqueuer(partnership, tx, data, now))
-                    .followMembership();
-              }
-              return partnership;
-            });
+    queries.inTransactionWithRetry(
+        tx -> {
+          Instant now = Clocks.now(queries.clock(), partnership, tx);
+          PartnershipData data = new PartnershipData(partnership, tx, queries.cache(), now);
+          if (!data.closed()) {
+            new MeetingInvitationNotifier(new MailEnqueuer(partnership, tx, data, now))
+                .followMembership();
+          }
+          return partnership;
+        });
   }
 
   /**
@@ -85,24 +83,20 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
    * because their recipients and times are the evidence that notice was given.
    */
   public void purge(PartnershipId partnership, Duration retention) {
-    queries
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              tx.repository(PublicReferralRepository.class)
-                  .forgetAddresses(partnership, queries.now().minus(ERASED_ADDRESS_KEPT));
-              return true;
-            });
+    queries.inTransactionWithRetry(
+        tx -> {
+          tx.repository(PublicReferralRepository.class)
+              .forgetAddresses(partnership, queries.now().minus(ERASED_ADDRESS_KEPT));
+          return true;
+        });
     Instant before = queries.now().minus(retention);
     int deleted = BATCH_SIZE;
     while (deleted == BATCH_SIZE) {
       deleted =
-          queries
-              .store()
-              .inTransactionWithRetry(
-                  tx ->
-                      tx.repository(OutboxRepository.class)
-                          .purge(partnership, before, MailKind.NOTICE.code(), BATCH_SIZE));
+          queries.inTransactionWithRetry(
+              tx ->
+                  tx.repository(OutboxRepository.class)
+                      .purge(partnership, before, MailKind.NOTICE.code(), BATCH_SIZE));
     }
   }
 

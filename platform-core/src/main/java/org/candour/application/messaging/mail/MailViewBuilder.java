@@ -23,7 +23,7 @@ record MailViewBuilder(RequestContext request) {
   MailView view() {
     boolean inBusinessUnit = request.caller().inBusinessUnit();
     return new MailView(
-        address(),
+        person(request.person()).flatMap(PersonRow::address),
         request
             .repository(OutboxRepository.class)
             .hasDailyDigest(request.partnership(), request.person()),
@@ -45,13 +45,6 @@ record MailViewBuilder(RequestContext request) {
                 .distinct()
                 .count()
         : 0;
-  }
-
-  private Optional<String> address() {
-    return request.tx().appointments().people(request.partnership()).stream()
-        .filter(personRow -> personRow.person().equals(request.person()))
-        .findFirst()
-        .flatMap(PersonRow::address);
   }
 
   private List<NotSent> notSent() {
@@ -94,11 +87,11 @@ record MailViewBuilder(RequestContext request) {
   }
 
   private String name(PersonId person) {
-    return request.tx().appointments().people(request.partnership()).stream()
-        .filter(personRow -> personRow.person().equals(person))
-        .map(PersonRow::name)
-        .findFirst()
-        .orElse(person.value());
+    return person(person).map(PersonRow::name).orElse(person.value());
+  }
+
+  private Optional<PersonRow> person(PersonId person) {
+    return MailEnqueuer.of(request).person(person);
   }
 
   private About about(OutboxRow row) {

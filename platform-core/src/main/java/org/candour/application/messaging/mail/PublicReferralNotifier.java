@@ -49,18 +49,8 @@ public record PublicReferralNotifier(MailEnqueuer context) {
 
   private void toReferrer(String reference, PersonId owner, String occurrence) {
     if (referrals().email(context.partnership(), reference).isPresent()) {
-      OutboxRow row =
-          OutboxRow.of(
-              Ids.next(context.now()),
-              owner,
-              MailKind.REFERRAL.code(),
-              journalId(),
-              reference,
-              occurrence,
-              context.now());
-      context
-          .repository(OutboxRepository.class)
-          .put(context.partnership(), List.of(row.unbatched(context.now())));
+      OutboxRow row = context.row(owner, MailKind.REFERRAL, journalId(), reference, occurrence);
+      context.put(List.of(row.unbatched(context.now())));
     }
   }
 

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.LoadedCase;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.admin.SandboxId;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ReviewStepKey;
@@ -46,14 +45,8 @@ record ReferrerNoticeNotifier(MailEnqueuer context) {
   void enqueue(String caseId, String noticeKey, String occurrence, PersonId sender) {
     context.put(
         List.of(
-            OutboxRow.of(
-                    Ids.next(context.now()),
-                    sender,
-                    MailKind.NOTICE.code(),
-                    caseId,
-                    PREFIX + noticeKey,
-                    occurrence,
-                    context.now())
+            context
+                .row(sender, MailKind.NOTICE, caseId, PREFIX + noticeKey, occurrence)
                 .unbatched(context.now())));
   }
 

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.crypto.Secret;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.learning.SurveyRepository;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.learning.SurveyAudience;
@@ -63,23 +62,19 @@ public record SurveyLinkIssuer(MailEnqueuer context) {
   public void enqueue(
       SurveyRepository.Survey survey, Set<Long> recipients, PersonId sender, long occurrence) {
     String about = PREFIX + survey.review() + "/" + survey.audience().name() + "/";
-    context
-        .repository(OutboxRepository.class)
-        .put(
-            context.partnership(),
-            recipients.stream()
-                .map(
-                    recipient ->
-                        OutboxRow.of(
-                                Ids.next(context.now()),
-                                sender,
-                                MailKind.SURVEY.code(),
-                                survey.caseId(),
-                                about + recipient,
-                                Long.toString(occurrence),
-                                context.now())
-                            .unbatched(context.now()))
-                .toList());
+    context.put(
+        recipients.stream()
+            .map(
+                recipient ->
+                    context
+                        .row(
+                            sender,
+                            MailKind.SURVEY,
+                            survey.caseId(),
+                            about + recipient,
+                            Long.toString(occurrence))
+                        .unbatched(context.now()))
+            .toList());
   }
 
   /** Renders the email. Empty if the recipient has replied or been removed. */

@@ -2,7 +2,6 @@ package org.candour.application.messaging.mail;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.admin.SandboxId;
 import org.candour.domain.body.Organisation;
 import org.candour.domain.framework.Framework;
@@ -27,20 +26,8 @@ record TeamMailboxNotifier(MailEnqueuer context) {
         || organisation(task.code()).flatMap(Organisation::mailbox).isEmpty()) {
       return;
     }
-    OutboxRow row =
-        OutboxRow.of(
-            Ids.next(context.now()),
-            author,
-            kind.code(),
-            caseId,
-            PREFIX + task.code(),
-            occurrence,
-            context.now());
-    context
-        .repository(OutboxRepository.class)
-        .put(
-            context.partnership(),
-            List.of(row.unbatched(context.now().plus(MailEnqueuer.QUIET_PERIOD))));
+    OutboxRow row = context.row(author, kind, caseId, PREFIX + task.code(), occurrence);
+    context.put(List.of(row.unbatched(context.now().plus(MailEnqueuer.QUIET_PERIOD))));
   }
 
   /** Returns the organisation named at the end of a task's code or of a row's {@code about}. */

@@ -164,7 +164,7 @@ public class InvitationLinkService {
   /** Looks up a link by partnership id and secret. */
   public InvitationDetails find(String partnership, String secret) {
     Instant now = Clocks.now(clock);
-    return parsePartnershipId(partnership)
+    return PartnershipId.parse(partnership)
         .flatMap(
             tenant ->
                 Secret.of(secret)
@@ -183,7 +183,7 @@ public class InvitationLinkService {
   public InvitationDetails find(
       String partnership, String secret, PersonId person, AccountProfile profile) {
     InvitationDetails link =
-        parsePartnershipId(partnership)
+        PartnershipId.parse(partnership)
             .flatMap(
                 tenant ->
                     Secret.of(secret)
@@ -197,7 +197,7 @@ public class InvitationLinkService {
 
   /** Returns the address that an open link was sent to. A first administrator's link has none. */
   public Optional<String> invitedAddress(String partnership, String secret) {
-    return parsePartnershipId(partnership)
+    return PartnershipId.parse(partnership)
         .flatMap(
             tenant ->
                 Secret.of(secret)
@@ -295,7 +295,7 @@ public class InvitationLinkService {
       return link.status() == Standing.OPEN ? InvitationDetails.unusable(Standing.OPERATOR) : link;
     }
     Optional<InvitationDetails> invitationDetails =
-        parsePartnershipId(partnership)
+        PartnershipId.parse(partnership)
             .flatMap(
                 tenant ->
                     Secret.of(secret)
@@ -372,14 +372,6 @@ public class InvitationLinkService {
                   .acceptInvitation(partnership, linkSecret.hash(), now));
     } catch (IllegalStateException taken) {
       return false;
-    }
-  }
-
-  private static Optional<PartnershipId> parsePartnershipId(String partnership) {
-    try {
-      return Optional.of(new PartnershipId(partnership));
-    } catch (IllegalArgumentException notOne) {
-      return Optional.empty();
     }
   }
 }

@@ -181,10 +181,8 @@ public record FormDraftService(QueryRunner queries) {
   /** Deletes every expired saved form, whether or not it is a draft. */
   public int purgeExpired(PartnershipId partnership) {
     Instant now = queries.now();
-    return queries
-        .store()
-        .inTransactionWithRetry(
-            tx -> tx.repository(SavedFormRepository.class).dropExpired(partnership, now));
+    return queries.inTransactionWithRetry(
+        tx -> tx.repository(SavedFormRepository.class).dropExpired(partnership, now));
   }
 
   private static void deleteOrigin(RequestContext request, Window window) {

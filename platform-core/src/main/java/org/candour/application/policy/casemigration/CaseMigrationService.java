@@ -185,22 +185,20 @@ public record CaseMigrationService(
     record Waiting(
         MigrationRow move, List<MigrationCaseRow> cases, Optional<TrialFindings> shown) {}
     Optional<Waiting> waiting =
-        queries
-            .store()
-            .inTransactionWithRetry(
-                tx ->
-                    tx.repository(CaseMigrationRepository.class)
-                        .oldestPending(partnership)
-                        .map(
-                            move ->
-                                new Waiting(
-                                    move,
-                                    tx.repository(CaseMigrationRepository.class)
-                                        .cases(partnership, move.id(), State.WAITING, maximum),
-                                    tx.repository(DryRunRepository.class)
-                                        .find(partnership, DryRunService.version(move.framework()))
-                                        .filter(trial -> trial.state() == TrialRow.State.DONE)
-                                        .map(trial -> TrialFindings.read(trial.found())))));
+        queries.inTransactionWithRetry(
+            tx ->
+                tx.repository(CaseMigrationRepository.class)
+                    .oldestPending(partnership)
+                    .map(
+                        move ->
+                            new Waiting(
+                                move,
+                                tx.repository(CaseMigrationRepository.class)
+                                    .cases(partnership, move.id(), State.WAITING, maximum),
+                                tx.repository(DryRunRepository.class)
+                                    .find(partnership, DryRunService.version(move.framework()))
+                                    .filter(trial -> trial.state() == TrialRow.State.DONE)
+                                    .map(trial -> TrialFindings.read(trial.found())))));
     waiting.ifPresent(
         batch ->
             batch.cases().forEach(row -> migrate(partnership, batch.move(), row, batch.shown())));
@@ -223,12 +221,10 @@ public record CaseMigrationService(
             Optional::of);
     String why = failureReason(outcome);
     if (!why.isEmpty()) {
-      queries
-          .store()
-          .inTransactionWithRetry(
-              tx ->
-                  tx.repository(CaseMigrationRepository.class)
-                      .recordResult(partnership, move.id(), row.caseId(), State.REFUSED, why));
+      queries.inTransactionWithRetry(
+          tx ->
+              tx.repository(CaseMigrationRepository.class)
+                  .recordResult(partnership, move.id(), row.caseId(), State.REFUSED, why));
     }
   }
 

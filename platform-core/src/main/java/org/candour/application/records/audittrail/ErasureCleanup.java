@@ -42,7 +42,6 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   /** Does whatever is outstanding in a partnership or sandbox. */
   public void run(PartnershipId partnership) {
     if (queries
-        .store()
         .inTransactionWithRetry(tx -> tx.repository(SandboxRepository.class).find(partnership))
         .filter(SandboxRow::closed)
         .isPresent()) {
@@ -58,10 +57,8 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   /** Ignores holds, which are only practice here, and stores no reason, which would be personal. */
   private void eraseSandbox(PartnershipId sandbox) {
     for (String subject :
-        queries
-            .store()
-            .inTransactionWithRetry(
-                tx -> tx.repository(ErasureRepository.class).subjectsWithPersonalValues(sandbox))) {
+        queries.inTransactionWithRetry(
+            tx -> tx.repository(ErasureRepository.class).subjectsWithPersonalValues(sandbox))) {
       runner.found(
           sandbox,
           (data, tx, now) -> {
@@ -72,13 +69,11 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
             return new RestoreEntryWriter(sandbox, tx, data, now).erase(subject, values, Map.of());
           });
     }
-    queries
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              tx.repository(ErasureRepository.class).deleteWorkingData(sandbox);
-              return true;
-            });
+    queries.inTransactionWithRetry(
+        tx -> {
+          tx.repository(ErasureRepository.class).deleteWorkingData(sandbox);
+          return true;
+        });
   }
 
   private void eraseCommentsOnErasedCases(PartnershipId partnership) {

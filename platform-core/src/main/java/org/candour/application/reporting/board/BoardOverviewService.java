@@ -57,19 +57,14 @@ public record BoardOverviewService(QueryRunner queries) {
 
   /** Counts the figures for the last 12 months if they have changed, so that no reader waits. */
   public void refreshFigures(PartnershipId partnership) {
-    queries
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              Instant now = Clocks.now(queries.clock(), partnership, tx);
-              SummaryProjector records =
-                  new SummaryProjector(
-                      partnership,
-                      tx,
-                      new PartnershipData(partnership, tx, queries.cache(), now),
-                      now);
-              return new StoredFigures(records).current(records.countedActive());
-            });
+    queries.inTransactionWithRetry(
+        tx -> {
+          Instant now = Clocks.now(queries.clock(), partnership, tx);
+          SummaryProjector records =
+              new SummaryProjector(
+                  partnership, tx, new PartnershipData(partnership, tx, queries.cache(), now), now);
+          return new StoredFigures(records).current(records.countedActive());
+        });
   }
 
   /** Returns the overview for a year, given by its first month, or else for the current one. */
@@ -155,12 +150,10 @@ public record BoardOverviewService(QueryRunner queries) {
 
   /** For a figure on another page, whose reader has been refused nothing if they may not see it. */
   private <T> Optional<T> ifAllowed(TenantUser user, Function<FigureQuery, T> figure) {
-    return queries
-        .read(
-            user,
-            request ->
-                Optional.of(new FigureQuery(request)).filter(FigureQuery::isAllowed).map(figure))
-        .flatMap(found -> found);
+    return queries.find(
+        user,
+        request ->
+            Optional.of(new FigureQuery(request)).filter(FigureQuery::isAllowed).map(figure));
   }
 
   public Optional<ReviewLog> log(TenantUser user, Optional<String> year) {

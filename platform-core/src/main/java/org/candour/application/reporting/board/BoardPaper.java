@@ -20,7 +20,6 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Letterhead;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.Post;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Plural;
@@ -104,8 +103,7 @@ record BoardPaper(RequestContext request) {
   /** The chair heads the board, approves in its place, or is the independent chair. */
   private Optional<String> chairTitle() {
     Framework framework = request.caller().framework();
-    Owner.ResolutionContext seats =
-        framework.seats(request.data().appointments().at(request.now()), Facts.none());
+    Owner.ResolutionContext seats = request.seats();
     return Boards.of(framework).stream()
         .sorted()
         .filter(body -> new Owner.ChairOf(body, body).isHeldBy(request.person(), today(), seats))

@@ -20,7 +20,6 @@ import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.late.Boards;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.summary.ReviewSummaries;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -50,8 +49,7 @@ final class WaitingItems {
 
   static WaitingItems forReader(RequestContext request, ReviewSummaries summaries) {
     Framework framework = request.caller().framework();
-    Owner.ResolutionContext seats =
-        framework.seats(request.data().appointments().at(request.now()), Facts.none());
+    Owner.ResolutionContext seats = request.seats();
     Set<String> boards =
         request.caller().canSeeAccessLog() || new BoardPaper(request).takesChairText()
             ? Boards.ownerCodes(framework)

@@ -30,10 +30,9 @@ public record PolicyWords(Figures figures) {
   /**
    * How many reviews met their first time limit.
    *
-   * @param overdue how many of the late ones were still outstanding
    * @param caption such as "rapid reviews reached the national Panel within 15 working days"
    */
-  public record Share(int onTime, int overdue, int total, String caption) {
+  public record Share(int onTime, int total, String caption) {
     /** Such as "9 of 12". */
     public String figure() {
       return onTime + " of " + total;
@@ -147,7 +146,6 @@ public record PolicyWords(Figures figures) {
             : Plural.choose(rows.size(), "was ", "were ") + verb;
     return new Share(
         CountedRow.matching(rows, row -> row.review().limitMetOn().isPresent()).size(),
-        CountedRow.matching(rows, row -> isOverdue(row.review())).size(),
         rows.size(),
         String.join(
             " ",

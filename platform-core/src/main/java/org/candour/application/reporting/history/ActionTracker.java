@@ -197,11 +197,9 @@ record ActionTracker(CommandContext context) {
               .due()
               .or(progress::due)
               .orElseThrow(
-                  () ->
-                      RollbackException.refused(
-                          Reason.input(
-                              "due",
-                              "Enter a due date for " + ImportRow.quote(item.text()) + ".")));
+                  RollbackException.refusal(
+                      Reason.input(
+                          "due", "Enter a due date for " + ImportRow.quote(item.text()) + ".")));
       String agency = selected.agency().orElse(progress.agency());
       String id = "action-" + nextNumber(ActionAgreed.class);
       ids.put(item.id(), id);

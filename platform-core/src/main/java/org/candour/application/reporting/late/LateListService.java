@@ -23,9 +23,7 @@ public record LateListService(QueryRunner queries) {
   }
 
   public Optional<LateCounts> counts(TenantUser user) {
-    return queries
-        .read(user, request -> ifAllowed(request).map(LateListQuery::counts))
-        .flatMap(found -> found);
+    return queries.find(user, request -> ifAllowed(request).map(LateListQuery::counts));
   }
 
   private static Optional<LateListQuery> ifAllowed(RequestContext request) {

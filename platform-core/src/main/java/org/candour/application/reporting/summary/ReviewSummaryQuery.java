@@ -20,7 +20,6 @@ import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.summary.SummaryRepository;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.Engine;
@@ -211,8 +210,7 @@ public record ReviewSummaryQuery(RequestContext request) {
     if (caller.role() == PrimaryRole.CHAIR || caller.scrutinises()) {
       return true;
     }
-    Owner.ResolutionContext seats =
-        caller.framework().seats(request.data().appointments().at(request.now()), Facts.none());
+    Owner.ResolutionContext seats = request.seats();
     return caller.framework().caseTypes().stream()
         .flatMap(type -> ReviewOutcome.mainDecisions(type).stream())
         .map(Step::owner)

@@ -42,10 +42,8 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
             .build(Optional.empty())
             .review(command.review())
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity(
-                            "review", "This review has no reviewer to appoint or pay.")));
+                RollbackException.refusal(
+                    Reason.integrity("review", "This review has no reviewer to appoint or pay.")));
     if (command instanceof CommissionCommand.AppointReviewer appoint) {
       return appoint(appoint, review);
     }
@@ -107,10 +105,8 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
             .commission()
             .candidate(command.candidate())
             .orElseThrow(
-                () ->
-                    RollbackException.refused(
-                        Reason.integrity(
-                            "candidate", "That is not one of this review’s candidates.")));
+                RollbackException.refusal(
+                    Reason.integrity("candidate", "That is not one of this review’s candidates.")));
     Optional<String> address = validAddress(command.address());
     if (address.isPresent() && candidate.address().isPresent()) {
       throw RollbackException.refused(

@@ -168,10 +168,9 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
     return release
         .search()
         .orElseThrow(
-            () ->
-                RollbackException.refused(
-                    Reason.authority(
-                        "Only those who prepare or confirm this publication can do this.")));
+            RollbackException.refusal(
+                Reason.authority(
+                    "Only those who prepare or confirm this publication can do this.")));
   }
 
   private void requireSearched() {

@@ -16,7 +16,6 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.meetings.packs.PackRepository;
 import org.candour.application.meetings.packs.PackTarget;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.time.LondonTime;
 
@@ -29,11 +28,7 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
    */
   List<ListRows.MeetingRow> until(Instant end) {
     LocalDate today = request.today();
-    Owner.ResolutionContext seats =
-        request
-            .caller()
-            .framework()
-            .seats(request.data().appointments().at(request.now()), Facts.none());
+    Owner.ResolutionContext seats = request.seats();
     Map<String, Boolean> member = new HashMap<>();
     return request
         .tx()

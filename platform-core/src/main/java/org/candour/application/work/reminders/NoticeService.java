@@ -62,10 +62,8 @@ public record NoticeService(QueryRunner queries) {
    */
   public void recordDelivered(PartnershipId partnership) {
     List<List<OutboxRow>> all =
-        queries
-            .store()
-            .inTransactionWithRetry(
-                tx -> List.copyOf(groupByDispatch(mailEnqueuer(partnership, tx)).values()));
+        queries.inTransactionWithRetry(
+            tx -> List.copyOf(groupByDispatch(mailEnqueuer(partnership, tx)).values()));
     all.stream()
         .filter(NoticeService::allFinished)
         .forEach(rows -> settle(partnership, rows.get(0)));
@@ -98,21 +96,19 @@ public record NoticeService(QueryRunner queries) {
 
   private void settle(PartnershipId partnership, OutboxRow outboxRow) {
     Optional<Caller> sender = sender(partnership, outboxRow).flatMap(queries::resolveCaller);
-    queries
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              MailEnqueuer context = mailEnqueuer(partnership, tx);
-              List<OutboxRow> rows =
-                  groupByDispatch(context).getOrDefault(dispatchKey(outboxRow), List.of());
-              if (!rows.isEmpty() && allFinished(rows) && !context.data().closed()) {
-                sender
-                    .filter(caller -> noRecipientsRemain(context, outboxRow))
-                    .ifPresent(caller -> recordGiven(context, caller, rows));
-                markSettled(context, rows);
-              }
-              return rows;
-            });
+    queries.inTransactionWithRetry(
+        tx -> {
+          MailEnqueuer context = mailEnqueuer(partnership, tx);
+          List<OutboxRow> rows =
+              groupByDispatch(context).getOrDefault(dispatchKey(outboxRow), List.of());
+          if (!rows.isEmpty() && allFinished(rows) && !context.data().closed()) {
+            sender
+                .filter(caller -> noRecipientsRemain(context, outboxRow))
+                .ifPresent(caller -> recordGiven(context, caller, rows));
+            markSettled(context, rows);
+          }
+          return rows;
+        });
   }
 
   private static boolean noRecipientsRemain(MailEnqueuer context, OutboxRow outboxRow) {
@@ -134,19 +130,17 @@ public record NoticeService(QueryRunner queries) {
   }
 
   private Optional<TenantUser> sender(PartnershipId partnership, OutboxRow outboxRow) {
-    return queries
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              MailEnqueuer context = mailEnqueuer(partnership, tx);
-              return context.load(outboxRow.subject()).journal().entries().stream()
-                  .filter(entry -> Long.toString(entry.sequence()).equals(outboxRow.occurrence()))
-                  .filter(entry -> entry.event() instanceof NoticeSent)
-                  .map(
-                      (JournalEntry entry) ->
-                          new TenantUser(partnership, entry.metadata().by().person()))
-                  .findFirst();
-            });
+    return queries.inTransactionWithRetry(
+        tx -> {
+          MailEnqueuer context = mailEnqueuer(partnership, tx);
+          return context.load(outboxRow.subject()).journal().entries().stream()
+              .filter(entry -> Long.toString(entry.sequence()).equals(outboxRow.occurrence()))
+              .filter(entry -> entry.event() instanceof NoticeSent)
+              .map(
+                  (JournalEntry entry) ->
+                      new TenantUser(partnership, entry.metadata().by().person()))
+              .findFirst();
+        });
   }
 
   /**

@@ -34,18 +34,16 @@ public record ReminderService(QueryRunner queries) {
    * day.
    */
   public void enqueue(PartnershipId partnership) {
-    queries
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              Instant now = Clocks.now(queries.clock(), partnership, tx);
-              PartnershipData data = new PartnershipData(partnership, tx, queries.cache(), now);
-              MailEnqueuer context = new MailEnqueuer(partnership, tx, data, now);
-              if (isWorkingTime(context) && !data.closed() && hasRecipients(context)) {
-                new ReminderRun(context).enqueue();
-              }
-              return partnership;
-            });
+    queries.inTransactionWithRetry(
+        tx -> {
+          Instant now = Clocks.now(queries.clock(), partnership, tx);
+          PartnershipData data = new PartnershipData(partnership, tx, queries.cache(), now);
+          MailEnqueuer context = new MailEnqueuer(partnership, tx, data, now);
+          if (isWorkingTime(context) && !data.closed() && hasRecipients(context)) {
+            new ReminderRun(context).enqueue();
+          }
+          return partnership;
+        });
   }
 
   /** Returns when the passing of time next makes a partnership's reminders due. */
@@ -58,12 +56,8 @@ public record ReminderService(QueryRunner queries) {
    * without a new entry, because a quiet period has ended or a private task was saved.
    */
   public List<PartnershipId> partnershipsToRecheck(String job, Instant now) {
-    return queries
-        .store()
-        .inTransactionWithRetry(
-            tx ->
-                tx.repository(PendingWorkRepository.class)
-                    .withEmailsOrTasks(job, QUIET_PERIOD, now));
+    return queries.inTransactionWithRetry(
+        tx -> tx.repository(PendingWorkRepository.class).withEmailsOrTasks(job, QUIET_PERIOD, now));
   }
 
   private static boolean isWorkingTime(MailEnqueuer context) {

@@ -190,10 +190,7 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
       current(user, RequestContext::caller); // what time has changed needs a number too
       boolean more = true;
       while (more) {
-        more =
-            queries
-                .store()
-                .inTransactionWithRetry(tx -> tx.changes().assignNumbers(user.partnership()));
+        more = queries.inTransactionWithRetry(tx -> tx.changes().assignNumbers(user.partnership()));
       }
     }
     return queries

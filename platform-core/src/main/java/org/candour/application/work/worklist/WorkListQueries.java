@@ -23,7 +23,6 @@ import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.work.search.SearchCandidates;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
@@ -216,11 +215,7 @@ public record WorkListQueries(RequestContext request) {
    * any framework version that they act for today.
    */
   public Set<String> callerOwnerCodes() {
-    Owner.ResolutionContext seats =
-        request
-            .caller()
-            .framework()
-            .seats(request.data().appointments().at(request.now()), Facts.none());
+    Owner.ResolutionContext seats = request.seats();
     LocalDate today = request.today();
     Set<String> ownerCodes = new HashSet<>();
     request.caller().agencies().forEach(a -> ownerCodes.add("agency:" + a));

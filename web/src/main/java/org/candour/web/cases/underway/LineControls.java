@@ -59,12 +59,7 @@ record LineControls(LocalDate today) {
           .moment()
           .map(
               when ->
-                  new Value.Moment(
-                      new AtInstant(
-                          when.day()
-                              .atTime(date.time().get())
-                              .atZone(LondonTime.LONDON)
-                              .toInstant())));
+                  new Value.Moment(new AtInstant(LondonTime.at(when.day(), date.time().get()))));
     } catch (CellDateParser.InvalidDateException invalid) {
       return Optional.empty();
     }

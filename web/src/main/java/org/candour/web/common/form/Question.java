@@ -82,23 +82,7 @@ public record Question(
                             true,
                             entry.questions()))
                 .toList();
-    return new Question(
-        name,
-        label,
-        hint,
-        kind,
-        required,
-        rule,
-        cites,
-        unknowable,
-        unknown,
-        none,
-        saidNone,
-        rows,
-        options,
-        value,
-        parts,
-        error);
+    return with(required, rows);
   }
 
   /** Returns the collapsed rows. */
@@ -186,23 +170,7 @@ public record Question(
 
   /** Returns a copy that requires an answer. */
   public Question asRequired() {
-    return new Question(
-        name,
-        label,
-        hint,
-        kind,
-        true,
-        rule,
-        cites,
-        unknowable,
-        unknown,
-        none,
-        saidNone,
-        entries,
-        options,
-        value,
-        parts,
-        error);
+    return with(true, entries);
   }
 
   private static String defaultHint(FieldKind kind, boolean unknowable) {
@@ -272,5 +240,25 @@ public record Question(
         });
     settings.putAll(further);
     return settings;
+  }
+
+  private Question with(boolean required, List<Entry> entries) {
+    return new Question(
+        name,
+        label,
+        hint,
+        kind,
+        required,
+        rule,
+        cites,
+        unknowable,
+        unknown,
+        none,
+        saidNone,
+        entries,
+        options,
+        value,
+        parts,
+        error);
   }
 }

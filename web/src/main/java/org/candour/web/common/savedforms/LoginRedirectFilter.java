@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.application.common.store.admin.SandboxId;
@@ -160,15 +159,10 @@ public class LoginRedirectFilter implements ContainerRequestFilter, ContainerRes
   }
 
   private static Optional<PartnershipId> partnership(ContainerRequestContext request) {
-    List<String> named = request.getUriInfo().getPathParameters().get("partnership");
-    try {
-      // a sandbox user acts under another identity, so nothing is saved
-      return Optional.ofNullable(named)
-          .map(n -> new PartnershipId(n.get(0)))
-          .filter(partnership -> !SandboxId.isSandbox(partnership));
-    } catch (IllegalArgumentException notOne) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(request.getUriInfo().getPathParameters().getFirst("partnership"))
+        .flatMap(PartnershipId::parse)
+        // a sandbox user acts under another identity, so nothing is saved
+        .filter(partnership -> !SandboxId.isSandbox(partnership));
   }
 
   private static String path(ContainerRequestContext request) {

@@ -9,7 +9,6 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.ext.Provider;
-import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.admin.SandboxId;
 import org.candour.application.people.sandbox.SandboxService;
@@ -61,13 +60,8 @@ public class SandboxImpersonationFilter implements ContainerRequestFilter {
   }
 
   private static Optional<PartnershipId> sandbox(ContainerRequestContext request) {
-    List<String> named = request.getUriInfo().getPathParameters().get("partnership");
-    try {
-      return Optional.ofNullable(named)
-          .map(all -> new PartnershipId(all.get(0)))
-          .filter(SandboxId::isSandbox);
-    } catch (IllegalArgumentException malformed) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(request.getUriInfo().getPathParameters().getFirst("partnership"))
+        .flatMap(PartnershipId::parse)
+        .filter(SandboxId::isSandbox);
   }
 }

@@ -115,20 +115,7 @@ public record PastReview(
   }
 
   public PastReview continuedBy(LiveCase live) {
-    return new PastReview(
-        id,
-        reference,
-        type,
-        title,
-        outcome,
-        dates,
-        themes,
-        notes,
-        source,
-        imported,
-        items,
-        state,
-        Optional.of(live));
+    return with(title, items, Optional.of(live));
   }
 
   /**
@@ -210,23 +197,14 @@ public record PastReview(
     int[] newTitle = change.apply(title).codePoints().limit(LONGEST_TITLE).toArray();
     List<PastItem> changed =
         items.stream().map(item -> item.withText(change.apply(item.text()))).toList();
-    return new PastReview(
-        id,
-        reference,
-        type,
-        new String(newTitle, 0, newTitle.length),
-        outcome,
-        dates,
-        themes,
-        notes,
-        source,
-        imported,
-        changed,
-        state,
-        continuedIn);
+    return with(new String(newTitle, 0, newTitle.length), changed, continuedIn);
   }
 
   public PastReview withItems(List<PastItem> others) {
+    return with(title, others, continuedIn);
+  }
+
+  private PastReview with(String title, List<PastItem> items, Optional<LiveCase> continuedIn) {
     return new PastReview(
         id,
         reference,
@@ -238,7 +216,7 @@ public record PastReview(
         notes,
         source,
         imported,
-        others,
+        items,
         state,
         continuedIn);
   }
