@@ -70,17 +70,17 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
 
   @Override
   public List<AppointmentRow> all(PartnershipId partnership) {
-    return findByNamedQuery("appointments", Map.of("p", partnership.value()));
+    return findByNamedQuery("appointments", Parameters.in(partnership));
   }
 
   @Override
   public List<AppointmentRow> of(PartnershipId partnership, PersonId person) {
     return findByNamedQuery(
-        "appointments.person", Map.of("p", partnership.value(), "person", person.value()));
+        "appointments.person", Parameters.in(partnership).and("person", person));
   }
 
-  private List<AppointmentRow> findByNamedQuery(String query, Map<String, Object> named) {
-    return rows.list(query, JpaAppointment.class, named).stream().map(JpaAppointment::row).toList();
+  private List<AppointmentRow> findByNamedQuery(String query, Parameters named) {
+    return rows.list(query, JpaAppointment.class, named, JpaAppointment::row);
   }
 
   @Override

@@ -1,8 +1,6 @@
 package org.candour.persistence;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.minutes.DraftMinutesRepository;
@@ -19,16 +17,16 @@ record JpaDraftMinutesRepository(JpaRowAccess rows, SqlDraftMinutesQueries queri
 
   @Override
   public List<MinutesTextRow> of(PartnershipId partnership, String body, String meeting) {
-    return rows
-        .list("minutesText.of", JpaMinutesText.class, meetingKey(partnership, body, meeting))
-        .stream()
-        .map(JpaMinutesText::row)
-        .toList();
+    return rows.list(
+        "minutesText.of",
+        JpaMinutesText.class,
+        meetingKey(partnership, body, meeting),
+        JpaMinutesText::row);
   }
 
   @Override
   public boolean put(PartnershipId partnership, MinutesTextRow row) {
-    Map<String, Object> parameters = sectionKey(partnership, row.body(), row.meeting(), row.part());
+    Parameters parameters = sectionKey(partnership, row.body(), row.meeting(), row.part());
     if (row.number() == 1) {
       boolean isNew = rows.find("minutesText.number", Integer.class, parameters).isEmpty();
       if (isNew) {
@@ -36,25 +34,18 @@ record JpaDraftMinutesRepository(JpaRowAccess rows, SqlDraftMinutesQueries queri
       }
       return isNew;
     }
-    parameters.putAll(
-        Map.of(
-            "number",
-            row.number(),
-            "previous",
-            row.number() - 1,
-            "person",
-            row.person().value(),
-            "at",
-            row.at(),
-            "content",
-            row.content()));
-    return rows.executeUpdate("minutesText.replace", parameters) > 0;
+    parameters
+        .and("number", row.number())
+        .and("previous", row.number() - 1)
+        .and("person", row.person())
+        .and("at", row.at())
+        .and("content", row.content());
+    return rows.changes("minutesText.replace", parameters);
   }
 
   @Override
   public boolean remove(PartnershipId partnership, String body, String meeting, String part) {
-    return rows.executeUpdate("minutesText.delete", sectionKey(partnership, body, meeting, part))
-        > 0;
+    return rows.changes("minutesText.delete", sectionKey(partnership, body, meeting, part));
   }
 
   @Override
@@ -70,15 +61,12 @@ record JpaDraftMinutesRepository(JpaRowAccess rows, SqlDraftMinutesQueries queri
     return queries.assignedTo(partnership, person);
   }
 
-  private static Map<String, Object> meetingKey(
-      PartnershipId partnership, String body, String meeting) {
-    return Map.of("p", partnership.value(), "body", body, "meeting", meeting);
+  private static Parameters meetingKey(PartnershipId partnership, String body, String meeting) {
+    return Parameters.in(partnership).and("body", body).and("meeting", meeting);
   }
 
-  private static Map<String, Object> sectionKey(
+  private static Parameters sectionKey(
       PartnershipId partnership, String body, String meeting, String part) {
-    Map<String, Object> key = new HashMap<>(meetingKey(partnership, body, meeting));
-    key.put("part", part);
-    return key;
+    return meetingKey(partnership, body, meeting).and("part", part);
   }
 }

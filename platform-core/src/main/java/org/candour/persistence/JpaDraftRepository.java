@@ -3,7 +3,6 @@ package org.candour.persistence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.store.policy.DraftRepository;
 import org.candour.application.common.store.policy.DraftRow;
@@ -22,9 +21,8 @@ record JpaDraftRepository(JpaRowAccess rows, Sql sql) implements DraftRepository
 
   @Override
   public List<DraftRow> all(PartnershipId partnership) {
-    return rows.list("draft.newestFirst", JpaDraft.class, Map.of("p", partnership.value())).stream()
-        .map(JpaDraft::row)
-        .toList();
+    return rows.list(
+        "draft.newestFirst", JpaDraft.class, Parameters.in(partnership), JpaDraft::row);
   }
 
   @Override
@@ -34,30 +32,21 @@ record JpaDraftRepository(JpaRowAccess rows, Sql sql) implements DraftRepository
 
   @Override
   public boolean update(PartnershipId partnership, DraftRow draft) {
-    return rows.executeUpdate(
-            "draft.update",
-            Map.of(
-                "p",
-                partnership.value(),
-                "id",
-                draft.id(),
-                "title",
-                draft.title(),
-                "basedOn",
-                draft.basedOn(),
-                "state",
-                draft.state().name().toLowerCase(Locale.ROOT),
-                "open",
-                draft.state() == DraftRow.State.OPEN,
-                "revision",
-                draft.revision()))
-        > 0;
+    return rows.changes(
+        "draft.update",
+        Parameters.in(partnership)
+            .and("id", draft.id())
+            .and("title", draft.title())
+            .and("basedOn", draft.basedOn())
+            .and("state", draft.state().name().toLowerCase(Locale.ROOT))
+            .and("open", draft.state() == DraftRow.State.OPEN)
+            .and("revision", draft.revision()));
   }
 
   @Override
   public boolean deleteDraft(PartnershipId partnership, String draft) {
-    rows.executeUpdate("draftRevision.deleteAll", Map.of("p", partnership.value(), "draft", draft));
-    return rows.executeUpdate("draft.delete", Map.of("p", partnership.value(), "id", draft)) > 0;
+    rows.executeUpdate("draftRevision.deleteAll", Parameters.in(partnership).and("draft", draft));
+    return rows.changes("draft.delete", Parameters.in(partnership).and("id", draft));
   }
 
   @Override
@@ -71,14 +60,11 @@ record JpaDraftRepository(JpaRowAccess rows, Sql sql) implements DraftRepository
     if (!AsciiKeys.allValid(draft)) {
       return List.of();
     }
-    return rows
-        .list(
-            "draftRevision.history",
-            Object[].class,
-            Map.of("p", partnership.value(), "draft", draft))
-        .stream()
-        .map(JpaDraftRevision::historyRow)
-        .toList();
+    return rows.list(
+        "draftRevision.history",
+        Object[].class,
+        Parameters.in(partnership).and("draft", draft),
+        JpaDraftRevision::historyRow);
   }
 
   @Override
@@ -89,7 +75,7 @@ record JpaDraftRepository(JpaRowAccess rows, Sql sql) implements DraftRepository
     return rows.find(
             "draftRevision.find",
             JpaDraftRevision.class,
-            Map.of("p", partnership.value(), "draft", draft, "revision", revision))
+            Parameters.in(partnership).and("draft", draft).and("revision", revision))
         .map(JpaDraftRevision::text);
   }
 
@@ -113,7 +99,7 @@ record JpaDraftRepository(JpaRowAccess rows, Sql sql) implements DraftRepository
     return rows.find(
             "frameworkExamples.find",
             JpaFrameworkExamples.class,
-            Map.of("p", partnership.value(), "version", framework))
+            Parameters.in(partnership).and("version", framework))
         .map(JpaFrameworkExamples::text);
   }
 }

@@ -1,8 +1,6 @@
 package org.candour.persistence;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.store.returns.DraftAnswerRow;
 import org.candour.application.common.store.returns.DraftReturnRepository;
@@ -18,9 +16,8 @@ record JpaDraftReturnRepository(JpaRowAccess rows) implements DraftReturnReposit
 
   @Override
   public List<DraftAnswerRow> of(PartnershipId partnership, ReturnKey returnKey) {
-    return rows.list("draftAnswer.of", JpaDraftAnswer.class, key(partnership, returnKey)).stream()
-        .map(JpaDraftAnswer::row)
-        .toList();
+    return rows.list(
+        "draftAnswer.of", JpaDraftAnswer.class, key(partnership, returnKey), JpaDraftAnswer::row);
   }
 
   @Override
@@ -29,22 +26,15 @@ record JpaDraftReturnRepository(JpaRowAccess rows) implements DraftReturnReposit
       rows.insert(new JpaDraftAnswer(partnership, returnKey, row));
       return true;
     }
-    Map<String, Object> parameters = new HashMap<>(key(partnership, returnKey));
-    parameters.putAll(
-        Map.of(
-            "field",
-            row.field(),
-            "number",
-            row.number(),
-            "previous",
-            row.number() - 1,
-            "person",
-            row.person().value(),
-            "at",
-            row.at(),
-            "content",
-            row.content()));
-    return rows.executeUpdate("draftAnswer.replace", parameters) > 0;
+    Parameters parameters = key(partnership, returnKey);
+    parameters
+        .and("field", row.field())
+        .and("number", row.number())
+        .and("previous", row.number() - 1)
+        .and("person", row.person())
+        .and("at", row.at())
+        .and("content", row.content());
+    return rows.changes("draftAnswer.replace", parameters);
   }
 
   @Override
@@ -61,33 +51,24 @@ record JpaDraftReturnRepository(JpaRowAccess rows) implements DraftReturnReposit
 
   @Override
   public List<ReturnApprovalRow> approvalsInvolving(PartnershipId partnership, PersonId person) {
-    return rows
-        .list(
-            "returnApproval.involving",
-            JpaReturnApproval.class,
-            Map.of("p", partnership.value(), "person", person.value()))
-        .stream()
-        .map(JpaReturnApproval::row)
-        .toList();
+    return rows.list(
+        "returnApproval.involving",
+        JpaReturnApproval.class,
+        Parameters.in(partnership).and("person", person),
+        JpaReturnApproval::row);
   }
 
   @Override
   public boolean remove(PartnershipId partnership, ReturnKey returnKey) {
     rows.executeUpdate("returnApproval.delete", key(partnership, returnKey));
-    return rows.executeUpdate("draftAnswer.deleteAll", key(partnership, returnKey)) > 0;
+    return rows.changes("draftAnswer.deleteAll", key(partnership, returnKey));
   }
 
-  private static Map<String, Object> key(PartnershipId partnership, ReturnKey returnKey) {
-    return Map.of(
-        "p",
-        partnership.value(),
-        "subject",
-        returnKey.subject(),
-        "review",
-        returnKey.review(),
-        "step",
-        returnKey.step(),
-        "agency",
-        returnKey.agency());
+  private static Parameters key(PartnershipId partnership, ReturnKey returnKey) {
+    return Parameters.in(partnership)
+        .and("subject", returnKey.subject())
+        .and("review", returnKey.review())
+        .and("step", returnKey.step())
+        .and("agency", returnKey.agency());
   }
 }

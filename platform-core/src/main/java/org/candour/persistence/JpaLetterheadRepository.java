@@ -1,6 +1,5 @@
 package org.candour.persistence;
 
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.store.reports.LetterheadRepository;
 import org.candour.application.common.store.reports.LetterheadRow;
@@ -12,13 +11,13 @@ record JpaLetterheadRepository(JpaRowAccess rows) implements LetterheadRepositor
 
   @Override
   public Optional<LetterheadRow> find(PartnershipId partnership) {
-    return rows.find("letterhead.find", JpaLetterhead.class, Map.of("p", partnership.value()))
+    return rows.find("letterhead.find", JpaLetterhead.class, Parameters.in(partnership))
         .map(JpaLetterhead::row);
   }
 
   @Override
   public void save(PartnershipId partnership, LetterheadRow letterhead) {
-    rows.executeUpdate("letterhead.delete", Map.of("p", partnership.value()));
+    rows.executeUpdate("letterhead.delete", Parameters.in(partnership));
     rows.insert(new JpaLetterhead(partnership, letterhead));
   }
 }

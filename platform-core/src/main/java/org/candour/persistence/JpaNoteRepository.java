@@ -2,7 +2,6 @@ package org.candour.persistence;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.notes.NoteRepository;
@@ -18,29 +17,21 @@ record JpaNoteRepository(JpaRowAccess rows, SqlNoteQueries queries) implements N
 
   @Override
   public List<OwnNoteRow> of(PartnershipId partnership, String subject, PersonId person) {
-    return rows
-        .list(
-            "note.of",
-            JpaNote.class,
-            Map.of("p", partnership.value(), "subject", subject, "person", person.value()))
-        .stream()
-        .map(JpaNote::row)
-        .toList();
+    return rows.list(
+        "note.of",
+        JpaNote.class,
+        Parameters.in(partnership).and("subject", subject).and("person", person),
+        JpaNote::row);
   }
 
   @Override
   public void put(PartnershipId partnership, OwnNoteRow note) {
     rows.executeUpdate(
         "note.delete",
-        Map.of(
-            "p",
-            partnership.value(),
-            "subject",
-            note.subject(),
-            "person",
-            note.person().value(),
-            "about",
-            note.about()));
+        Parameters.in(partnership)
+            .and("subject", note.subject())
+            .and("person", note.person())
+            .and("about", note.about()));
     if (note.content().length() > 0) {
       rows.insert(new JpaNote(partnership, note));
     }

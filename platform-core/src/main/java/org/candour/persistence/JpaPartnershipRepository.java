@@ -2,7 +2,6 @@ package org.candour.persistence;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.store.Ids;
@@ -29,16 +28,14 @@ record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Partnersh
 
   @Override
   public Optional<StoredPartnership> find(PartnershipId partnership) {
-    return rows.list("partnership", JpaPartnership.class, Map.of("p", partnership.value())).stream()
+    return rows.list("partnership", JpaPartnership.class, Parameters.in(partnership)).stream()
         .map(JpaPartnership::row)
         .findFirst();
   }
 
   @Override
   public List<StoredPartnership> all() {
-    return rows.list("partnerships", JpaPartnership.class, Map.of()).stream()
-        .map(JpaPartnership::row)
-        .toList();
+    return rows.list("partnerships", JpaPartnership.class, Parameters.none(), JpaPartnership::row);
   }
 
   @Override
@@ -49,9 +46,8 @@ record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Partnersh
 
   @Override
   public List<StoredFramework> frameworks(PartnershipId partnership) {
-    return rows.list("frameworks", JpaFramework.class, Map.of("p", partnership.value())).stream()
-        .map(JpaFramework::row)
-        .toList();
+    return rows.list(
+        "frameworks", JpaFramework.class, Parameters.in(partnership), JpaFramework::row);
   }
 
   @Override
@@ -62,7 +58,7 @@ record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Partnersh
   @Override
   public Set<Integer> withdrawn(PartnershipId partnership) {
     return Set.copyOf(
-        rows.list("frameworkWithdrawal.versions", Integer.class, Map.of("p", partnership.value())));
+        rows.list("frameworkWithdrawal.versions", Integer.class, Parameters.in(partnership)));
   }
 
   @Override
@@ -98,14 +94,12 @@ record JpaPartnershipRepository(JpaRowAccess rows, Sql sql) implements Partnersh
 
   @Override
   public List<StoredCalendar> calendars(PartnershipId partnership) {
-    return rows.list("calendars", JpaCalendar.class, Map.of("p", partnership.value())).stream()
-        .map(JpaCalendar::row)
-        .toList();
+    return rows.list("calendars", JpaCalendar.class, Parameters.in(partnership), JpaCalendar::row);
   }
 
   private void rejectDuplicateVersion(
       PartnershipId partnership, String query, String kind, int version) {
-    Map<String, Object> key = Map.of("p", partnership.value(), "version", version);
+    Parameters key = Parameters.in(partnership).and("version", version);
     if (rows.list(query, Long.class, key).get(0) > 0) {
       throw new IllegalArgumentException(
           kind + " version " + version + " of " + partnership + " is already stored");

@@ -29,7 +29,7 @@ record JpaProvisioningRepository(JpaRowAccess rows) implements ProvisioningRepos
 
   @Override
   public Optional<String> template(PartnershipId partnership) {
-    return rows.find("initialTemplate.find", String.class, Map.of("p", partnership.value()));
+    return rows.find("initialTemplate.find", String.class, Parameters.in(partnership));
   }
 
   @Override
@@ -37,21 +37,13 @@ record JpaProvisioningRepository(JpaRowAccess rows) implements ProvisioningRepos
     int replaced =
         rows.executeUpdate(
             "invitation.replaceFirst",
-            Map.of(
-                "p",
-                partnership.value(),
-                "secret",
-                invitation.secret().array(),
-                "name",
-                invitation.name(),
-                "agency",
-                invitation.agency(),
-                "post",
-                invitation.post(),
-                "made",
-                invitation.made(),
-                "until",
-                invitation.until()));
+            Parameters.in(partnership)
+                .and("secret", invitation.secret().array())
+                .and("name", invitation.name())
+                .and("agency", invitation.agency())
+                .and("post", invitation.post())
+                .and("made", invitation.made())
+                .and("until", invitation.until()));
     if (replaced == 0) {
       rows.insert(new JpaInvitation(partnership, invitation));
     }
@@ -59,7 +51,7 @@ record JpaProvisioningRepository(JpaRowAccess rows) implements ProvisioningRepos
 
   @Override
   public Optional<InvitationRow> invitation(PartnershipId partnership) {
-    return rows.find("invitation.first", JpaInvitation.class, Map.of("p", partnership.value()))
+    return rows.find("invitation.first", JpaInvitation.class, Parameters.in(partnership))
         .map(JpaInvitation::row);
   }
 
@@ -73,31 +65,26 @@ record JpaProvisioningRepository(JpaRowAccess rows) implements ProvisioningRepos
     return rows.find(
             "invitation.link",
             JpaInvitation.class,
-            Map.of("p", partnership.value(), "secret", secret.array()))
+            Parameters.in(partnership).and("secret", secret.array()))
         .map(JpaInvitation::link);
   }
 
   @Override
   public List<PersonLinkRow> links(PartnershipId partnership) {
-    return rows
-        .list("invitation.links", JpaInvitation.class, Map.of("p", partnership.value()))
-        .stream()
-        .map(JpaInvitation::link)
-        .toList();
+    return rows.list(
+        "invitation.links", JpaInvitation.class, Parameters.in(partnership), JpaInvitation::link);
   }
 
   @Override
   public void recordReuseAttempt(PartnershipId partnership, ByteString secret, Instant at) {
     rows.executeUpdate(
         "invitation.recordReuse",
-        Map.of("p", partnership.value(), "secret", secret.array(), "at", at));
+        Parameters.in(partnership).and("secret", secret.array()).and("at", at));
   }
 
   @Override
   public Map<PersonId, Instant> reuseAttempts(PartnershipId partnership) {
-    return rows
-        .list("invitation.reused", JpaInvitation.class, Map.of("p", partnership.value()))
-        .stream()
+    return rows.list("invitation.reused", JpaInvitation.class, Parameters.in(partnership)).stream()
         .collect(
             Collectors.toMap(
                 JpaInvitation::invited,
@@ -107,10 +94,9 @@ record JpaProvisioningRepository(JpaRowAccess rows) implements ProvisioningRepos
 
   @Override
   public boolean acceptInvitation(PartnershipId partnership, ByteString secret, Instant at) {
-    return rows.executeUpdate(
-            "invitation.accept",
-            Map.of("p", partnership.value(), "secret", secret.array(), "at", at))
-        > 0;
+    return rows.changes(
+        "invitation.accept",
+        Parameters.in(partnership).and("secret", secret.array()).and("at", at));
   }
 
   @Override
@@ -121,7 +107,7 @@ record JpaProvisioningRepository(JpaRowAccess rows) implements ProvisioningRepos
   @Override
   public Optional<ClosingRow> closing(PartnershipId partnership) {
     return rows
-        .list("closing.newestFirst", JpaClosing.class, Map.of("p", partnership.value()), 1)
+        .list("closing.newestFirst", JpaClosing.class, Parameters.in(partnership), 1)
         .stream()
         .map(JpaClosing::row)
         .findFirst();
@@ -138,7 +124,7 @@ record JpaProvisioningRepository(JpaRowAccess rows) implements ProvisioningRepos
   @Override
   public Set<ByteString> reviewedSentences(PartnershipId partnership) {
     return rows
-        .list("reviewedSentence.all", JpaReviewedSentence.class, Map.of("p", partnership.value()))
+        .list("reviewedSentence.all", JpaReviewedSentence.class, Parameters.in(partnership))
         .stream()
         .map(JpaReviewedSentence::sentence)
         .collect(Collectors.toUnmodifiableSet());

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.store.AccessLogRow;
@@ -26,9 +25,11 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
   @Override
   public Optional<StoredReply> reply(
       PartnershipId partnership, PersonId person, String operation, String key) {
-    Map<String, Object> named =
-        Map.of(
-            "p", partnership.value(), "person", person.value(), "operation", operation, "key", key);
+    Parameters named =
+        Parameters.in(partnership)
+            .and("person", person)
+            .and("operation", operation)
+            .and("key", key);
     return rows.list("reply", JpaReply.class, named).stream().map(JpaReply::row).findFirst();
   }
 

@@ -7,8 +7,8 @@ import jakarta.persistence.Query;
 import jakarta.persistence.TypedQuery;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -18,24 +18,32 @@ import java.util.stream.Stream;
  * itself.
  */
 record JpaRowAccess(EntityManager em) {
-  <T> List<T> list(String query, Class<T> type, Map<String, Object> named) {
+  <T> List<T> list(String query, Class<T> type, Parameters named) {
     return named(query, type, named).getResultList();
   }
 
-  <T> List<T> list(String query, Class<T> type, Map<String, Object> named, int maximum) {
+  <T> List<T> list(String query, Class<T> type, Parameters named, int maximum) {
     return named(query, type, named).setMaxResults(maximum).getResultList();
   }
 
+  <T, R> List<R> list(String query, Class<T> type, Parameters named, Function<T, R> toRow) {
+    return list(query, type, named).stream().map(toRow).toList();
+  }
+
   /** Runs a query that returns at most one result. */
-  <T> Optional<T> find(String query, Class<T> type, Map<String, Object> named) {
+  <T> Optional<T> find(String query, Class<T> type, Parameters named) {
     return list(query, type, named).stream().findFirst();
   }
 
   /** Runs an update or delete and returns the number of rows matched. */
-  int executeUpdate(String query, Map<String, Object> named) {
+  int executeUpdate(String query, Parameters named) {
     Query change = em.createNamedQuery(query);
-    named.forEach(change::setParameter);
+    named.values().forEach(change::setParameter);
     return change.executeUpdate();
+  }
+
+  boolean changes(String query, Parameters named) {
+    return executeUpdate(query, named) > 0;
   }
 
   void insert(Object row) {
@@ -51,9 +59,9 @@ record JpaRowAccess(EntityManager em) {
     em.clear();
   }
 
-  private <T> TypedQuery<T> named(String query, Class<T> type, Map<String, Object> named) {
+  private <T> TypedQuery<T> named(String query, Class<T> type, Parameters named) {
     TypedQuery<T> typed = em.createNamedQuery(query, type);
-    named.forEach(typed::setParameter);
+    named.values().forEach(typed::setParameter);
     return typed;
   }
 

@@ -1,7 +1,6 @@
 package org.candour.persistence;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.store.admin.SandboxPolicyRef;
 import org.candour.application.common.store.admin.SandboxRepository;
@@ -23,7 +22,7 @@ record JpaSandboxRepository(JpaRowAccess rows) implements SandboxRepository {
   @Override
   public Optional<SandboxRow> newest(PartnershipId owner) {
     return rows
-        .list("sandbox.newestFirst", JpaSandbox.class, Map.of("owner", owner.value()), 1)
+        .list("sandbox.newestFirst", JpaSandbox.class, Parameters.of("owner", owner.value()), 1)
         .stream()
         .map(JpaSandbox::row)
         .findFirst();
@@ -31,34 +30,29 @@ record JpaSandboxRepository(JpaRowAccess rows) implements SandboxRepository {
 
   @Override
   public Optional<SandboxRow> find(PartnershipId sandbox) {
-    return rows.find("sandbox.find", JpaSandbox.class, Map.of("p", sandbox.value()))
-        .map(JpaSandbox::row);
+    return rows.find("sandbox.find", JpaSandbox.class, Parameters.in(sandbox)).map(JpaSandbox::row);
   }
 
   @Override
   public boolean close(PartnershipId owner) {
-    return rows.executeUpdate("sandbox.close", Map.of("owner", owner.value())) > 0;
+    return rows.changes("sandbox.close", Parameters.of("owner", owner.value()));
   }
 
   @Override
   public long clockOffsetSeconds(PartnershipId sandbox) {
-    return rows.find("sandbox.clockOffset", Long.class, Map.of("p", sandbox.value())).orElse(0L);
+    return rows.find("sandbox.clockOffset", Long.class, Parameters.in(sandbox)).orElse(0L);
   }
 
   @Override
   public boolean advanceClock(PartnershipId sandbox, Duration by) {
     return !by.isNegative()
-        && rows.executeUpdate(
-                "sandbox.advanceClock", Map.of("p", sandbox.value(), "seconds", by.toSeconds()))
-            > 0;
+        && rows.changes(
+            "sandbox.advanceClock", Parameters.in(sandbox).and("seconds", by.toSeconds()));
   }
 
   @Override
   public Optional<PersonId> actingAs(PartnershipId sandbox, PersonId person) {
-    return rows.find(
-            "sandboxRole.find",
-            String.class,
-            Map.of("p", sandbox.value(), "person", person.value()))
+    return rows.find("sandboxRole.find", String.class, Parameters.in(sandbox).and("person", person))
         .map(PersonId::new);
   }
 

@@ -3,7 +3,6 @@ package org.candour.persistence;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import org.candour.application.people.auth.SavedFormRepository;
 import org.candour.application.people.auth.SavedFormRow;
 import org.candour.domain.tenancy.PartnershipId;
@@ -21,35 +20,26 @@ record JpaSavedFormRepository(JpaRowAccess rows) implements SavedFormRepository 
 
   @Override
   public List<SavedFormRow> of(PartnershipId partnership, PersonId person, Instant now) {
-    return rows
-        .list(
-            "savedForm.of",
-            JpaSavedForm.class,
-            Map.of(
-                "p",
-                partnership.value(),
-                "person",
-                person.value(),
-                "now",
-                now.truncatedTo(ChronoUnit.MICROS)))
-        .stream()
-        .map(JpaSavedForm::row)
-        .toList();
+    return rows.list(
+        "savedForm.of",
+        JpaSavedForm.class,
+        Parameters.in(partnership)
+            .and("person", person)
+            .and("now", now.truncatedTo(ChronoUnit.MICROS)),
+        JpaSavedForm::row);
   }
 
   @Override
   public boolean drop(PartnershipId partnership, PersonId person, String id) {
     return AsciiKeys.allValid(id)
-        && rows.executeUpdate(
-                "savedForm.delete",
-                Map.of("p", partnership.value(), "person", person.value(), "id", id))
-            > 0;
+        && rows.changes(
+            "savedForm.delete", Parameters.in(partnership).and("person", person).and("id", id));
   }
 
   @Override
   public int dropExpired(PartnershipId partnership, Instant now) {
     return rows.executeUpdate(
         "savedForm.deleteExpired",
-        Map.of("p", partnership.value(), "now", now.truncatedTo(ChronoUnit.MICROS)));
+        Parameters.in(partnership).and("now", now.truncatedTo(ChronoUnit.MICROS)));
   }
 }

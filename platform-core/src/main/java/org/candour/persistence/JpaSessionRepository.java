@@ -3,7 +3,6 @@ package org.candour.persistence;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.people.auth.SessionRepository;
 import org.candour.application.people.auth.SessionRow;
@@ -21,31 +20,30 @@ record JpaSessionRepository(JpaRowAccess rows) implements SessionRepository {
 
   @Override
   public Optional<SessionRow> find(ByteString id) {
-    return rows.find("session.find", JpaSession.class, Map.of("id", id.array()))
+    return rows.find("session.find", JpaSession.class, Parameters.of("id", id.array()))
         .map(JpaSession::row);
   }
 
   @Override
   public void touch(ByteString id, Instant at) {
-    rows.executeUpdate("session.touch", Map.of("id", id.array(), "at", at));
+    rows.executeUpdate("session.touch", Parameters.of("id", id.array()).and("at", at));
   }
 
   @Override
   public boolean end(ByteString id, Instant at) {
-    return rows.executeUpdate("session.end", Map.of("id", id.array(), "at", at)) > 0;
+    return rows.changes("session.end", Parameters.of("id", id.array()).and("at", at));
   }
 
   @Override
   public List<SessionRow> findActive(PersonId person) {
-    return rows.list("session.active", JpaSession.class, Map.of("person", person.value())).stream()
-        .map(JpaSession::row)
-        .toList();
+    return rows.list(
+        "session.active", JpaSession.class, Parameters.of("person", person), JpaSession::row);
   }
 
   @Override
   public int deleteStartedBefore(Instant startedBefore) {
     return rows.executeUpdate(
         "session.deleteStartedBefore",
-        Map.of("before", startedBefore.truncatedTo(ChronoUnit.MICROS)));
+        Parameters.of("before", startedBefore.truncatedTo(ChronoUnit.MICROS)));
   }
 }

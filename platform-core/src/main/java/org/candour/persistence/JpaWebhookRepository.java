@@ -1,7 +1,6 @@
 package org.candour.persistence;
 
 import java.util.List;
-import java.util.Map;
 import org.candour.application.common.store.webhooks.WebhookRepository;
 import org.candour.application.common.store.webhooks.WebhookRow;
 import org.candour.domain.tenancy.PartnershipId;
@@ -12,9 +11,8 @@ record JpaWebhookRepository(JpaRowAccess rows) implements WebhookRepository {
 
   @Override
   public List<WebhookRow> all(PartnershipId partnership) {
-    return rows.list("webhook.active", JpaWebhook.class, Map.of("p", partnership.value())).stream()
-        .map(JpaWebhook::row)
-        .toList();
+    return rows.list(
+        "webhook.active", JpaWebhook.class, Parameters.in(partnership), JpaWebhook::row);
   }
 
   @Override

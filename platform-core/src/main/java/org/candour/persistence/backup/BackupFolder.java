@@ -295,10 +295,7 @@ record BackupFolder(Path path, Map<String, String> written, Optional<BackupKeys>
   private String hash(String name) throws IOException {
     MessageDigest sha256 = SqlAttachmentIntegrityCheck.sha256();
     try (InputStream in = new DigestInputStream(Files.newInputStream(path.resolve(name)), sha256)) {
-      byte[] buffer = new byte[BUFFER_SIZE];
-      while (in.read(buffer) >= 0) {
-        // reading updates the digest
-      }
+      in.transferTo(OutputStream.nullOutputStream());
     }
     return HexFormat.of().formatHex(sha256.digest());
   }

@@ -78,10 +78,7 @@ public final class PartnershipExport {
       PartnershipExport export = new PartnershipExport(connection, partnership, storage);
       List<String> name =
           new Sql(connection)
-              .query(
-                  "select name from partnership where partnership = ?",
-                  row -> row.getString(1),
-                  List.of(partnership));
+              .strings("select name from partnership where partnership = ?", List.of(partnership));
       if (name.isEmpty()) {
         to.println("There is no partnership “" + partnership + "” in this database.");
         return "2";
@@ -114,12 +111,9 @@ public final class PartnershipExport {
 
   private boolean lacksFilesKey() {
     return !Files.exists(storage.filesKey())
-        && !new Sql(connection)
-            .query(
-                "select 1 from attached_file where partnership = ? limit 1",
-                row -> 1,
-                List.of(partnership))
-            .isEmpty();
+        && new Sql(connection)
+            .exists(
+                "select 1 from attached_file where partnership = ? limit 1", List.of(partnership));
   }
 
   private void printContents(PrintStream to) {

@@ -120,10 +120,8 @@ public final class PartnershipImport {
       throw new ImportException(
           "The archive was exported by a newer release. Upgrade this installation first.");
     }
-    try {
-      new PartnershipId(partnership);
-    } catch (IllegalArgumentException e) {
-      throw new ImportException("The archive does not identify its partnership.", e);
+    if (PartnershipId.parse(partnership).isEmpty()) {
+      throw new ImportException("The archive does not identify its partnership.");
     }
     boolean open =
         sql.exists(
