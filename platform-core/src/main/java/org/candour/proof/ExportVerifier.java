@@ -60,10 +60,7 @@ public final class ExportVerifier {
       check.run();
     } catch (IllegalArgumentException | DateTimeException e) {
       addViolation(
-          IntegrityViolation.Kind.FILE,
-          "The file",
-          0,
-          "it cannot be read: " + e.getMessage() + ".");
+          IntegrityViolation.Kind.FILE, "The file", "it cannot be read: " + e.getMessage() + ".");
     }
   }
 
@@ -74,8 +71,8 @@ public final class ExportVerifier {
         : "The decision in entry " + about.text("decision") + " of case " + reference;
   }
 
-  void addViolation(IntegrityViolation.Kind kind, String where, long sequence, String message) {
-    violations.add(new IntegrityViolation(kind, where, sequence, message));
+  void addViolation(IntegrityViolation.Kind kind, String where, String message) {
+    violations.add(new IntegrityViolation(kind, where, 0, message));
   }
 
   void addViolation(IntegrityViolation violation) {
@@ -141,7 +138,6 @@ public final class ExportVerifier {
         addViolation(
             IntegrityViolation.Kind.FILE,
             "The file " + file.getKey(),
-            0,
             expectedHash == null
                 ? "it was added after the export."
                 : "it was changed after the export.");
@@ -151,8 +147,7 @@ public final class ExportVerifier {
         .keySet()
         .forEach(
             name ->
-                addViolation(
-                    IntegrityViolation.Kind.FILE, "The file " + name, 0, "it was removed."));
+                addViolation(IntegrityViolation.Kind.FILE, "The file " + name, "it was removed."));
     String[] signature = export.requiredFile(ExportArchive.SIGNATURE).utf8().strip().split(" ", 2);
     boolean signed =
         signature.length == 2
@@ -167,7 +162,6 @@ public final class ExportVerifier {
       addViolation(
           IntegrityViolation.Kind.SIGNATURE,
           "The list of files",
-          0,
           "it is not signed by a key included in the file.");
     } else if (violations.isEmpty()) {
       checkKeyTrusted(signature[0], "The list of files");
@@ -186,7 +180,6 @@ public final class ExportVerifier {
       addViolation(
           IntegrityViolation.Kind.SIGNATURE,
           subject,
-          0,
           "it is signed by key " + key + ", which is not one of your trusted keys.");
     }
   }
@@ -199,7 +192,6 @@ public final class ExportVerifier {
       addViolation(
           IntegrityViolation.Kind.HEAD,
           "The signed head",
-          0,
           "there is none in the file, or more than one.");
       return Optional.empty();
     }
@@ -213,12 +205,11 @@ public final class ExportVerifier {
       addViolation(
           IntegrityViolation.Kind.SIGNATURE,
           "The signed head",
-          0,
           "its signature is not valid for any key included in the file.");
     }
     if (!head.partnership().equals(about.text("partnership"))) {
       addViolation(
-          IntegrityViolation.Kind.HEAD, "The signed head", 0, "it belongs to another partnership.");
+          IntegrityViolation.Kind.HEAD, "The signed head", "it belongs to another partnership.");
     }
     checkKeyTrusted(head.key(), "The signed head");
     if (headStore.wasLost(signed)) {
@@ -231,10 +222,7 @@ public final class ExportVerifier {
           .ifPresent(
               message ->
                   addViolation(
-                      IntegrityViolation.Kind.OUTSIDE,
-                      "The signed head",
-                      0,
-                      "it " + message + "."));
+                      IntegrityViolation.Kind.OUTSIDE, "The signed head", "it " + message + "."));
     }
     reportHead(signed);
     return Optional.of(signed);
@@ -273,7 +261,6 @@ public final class ExportVerifier {
         addViolation(
             IntegrityViolation.Kind.HEAD,
             "The leaf “" + leaf.key() + "”",
-            0,
             "its path does not lead to the root that was signed.");
       }
       leaves.put(leaf.key(), leaf);
@@ -316,7 +303,6 @@ public final class ExportVerifier {
       addViolation(
           IntegrityViolation.Kind.TEXT,
           "The file " + file.getKey(),
-          0,
           "it is not the text that was signed.");
     }
     return true;

@@ -48,7 +48,6 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
       export.addViolation(
           IntegrityViolation.Kind.HEAD,
           journal.displayName(),
-          0,
           "the file does not say what was signed of it.");
       return;
     }
@@ -114,10 +113,8 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
       AuditEntryRow row = line.row();
       if (!row.hashMatches(signed.head().partnership(), row.sequence())) {
         export.addViolation(
-            IntegrityViolation.Kind.CHANGED,
-            journal.entryName(row.sequence()),
-            row.sequence(),
-            "its content was changed.");
+            journal.violation(
+                IntegrityViolation.Kind.CHANGED, row.sequence(), "its content was changed."));
       }
       boolean signedToo =
           leaf.isPresent()
@@ -130,10 +127,10 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
                   leaf.get().entries());
       if (!signedToo) {
         export.addViolation(
-            IntegrityViolation.Kind.REWRITTEN,
-            journal.entryName(row.sequence()),
-            row.sequence(),
-            "its path does not lead to what was signed of the journal.");
+            journal.violation(
+                IntegrityViolation.Kind.REWRITTEN,
+                row.sequence(),
+                "its path does not lead to what was signed of the journal."));
       }
     }
     if (faults() == before) {
@@ -174,7 +171,6 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
                 export.addViolation(
                     IntegrityViolation.Kind.TEXT,
                     "The file " + name,
-                    0,
                     "it is missing, and an entry was validated against it."));
   }
 
@@ -207,12 +203,12 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
             .findFirst();
     if (bodyEntry.isEmpty()) {
       export.addViolation(
-          IntegrityViolation.Kind.MISSING,
-          journal.entryName(row.sequence()),
-          row.sequence(),
-          "it depends on a meeting at entry "
-              + sitting.text("place")
-              + " of the body's journal, which is not in the file as it was copied.");
+          journal.violation(
+              IntegrityViolation.Kind.MISSING,
+              row.sequence(),
+              "it depends on a meeting at entry "
+                  + sitting.text("place")
+                  + " of the body's journal, which is not in the file as it was copied."));
       return;
     }
     List<String> withoutArrival = new ArrayList<>();
@@ -236,12 +232,12 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
               + ") matches the arrivals recorded in the body's journal.");
     } else {
       export.addViolation(
-          IntegrityViolation.Kind.MISSING,
-          journal.entryName(row.sequence()),
-          row.sequence(),
-          "it counts as present, and no arrival is in the body's journal: "
-              + String.join("; ", withoutArrival)
-              + ".");
+          journal.violation(
+              IntegrityViolation.Kind.MISSING,
+              row.sequence(),
+              "it counts as present, and no arrival is in the body's journal: "
+                  + String.join("; ", withoutArrival)
+                  + "."));
     }
   }
 
@@ -288,7 +284,6 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
       export.addViolation(
           IntegrityViolation.Kind.MISSING,
           journal.entryName(Long.parseLong(place)),
-          0,
           "it is no decision.");
     } else {
       export.found(

@@ -40,4 +40,8 @@ public record JournalIdentity(
   String entryName(long sequence) {
     return displayName() + ", entry " + sequence;
   }
+
+  IntegrityViolation violation(IntegrityViolation.Kind kind, long sequence, String message) {
+    return new IntegrityViolation(kind, entryName(sequence), sequence, message);
+  }
 }

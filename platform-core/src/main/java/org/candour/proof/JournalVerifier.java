@@ -170,9 +170,8 @@ final class JournalVerifier {
         String from =
             signedUpTo + 1 == sequence ? "entry " + sequence : between(signedUpTo + 1, sequence);
         violations.add(
-            new IntegrityViolation(
+            journal.violation(
                 IntegrityViolation.Kind.REWRITTEN,
-                journal.entryName(signedUpTo + 1),
                 signedUpTo + 1,
                 "the chain is consistent, but "
                     + signed.describeHead()
@@ -191,7 +190,7 @@ final class JournalVerifier {
   }
 
   private void addViolation(IntegrityViolation.Kind kind, String message) {
-    violations.add(new IntegrityViolation(kind, journal.entryName(sequence), sequence, message));
+    violations.add(journal.violation(kind, sequence, message));
     broken = true;
   }
 
@@ -209,9 +208,8 @@ final class JournalVerifier {
   private void reportTruncation(StampedLeaf last) {
     long gone = last.leaf().sequence() - sequence;
     violations.add(
-        new IntegrityViolation(
+        journal.violation(
             IntegrityViolation.Kind.CUT,
-            journal.entryName(sequence + 1),
             sequence + 1,
             (sequence == 0 ? "the journal is empty" : "the journal ends at entry " + sequence)
                 + ", and "
@@ -229,9 +227,8 @@ final class JournalVerifier {
         (id, at) -> {
           if (!erasedOnRecord.contains(id)) {
             violations.add(
-                new IntegrityViolation(
+                journal.violation(
                     IntegrityViolation.Kind.ERASED_UNRECORDED,
-                    journal.entryName(at),
                     at,
                     "a personal value stored with it was erased, and no entry records by"
                         + " whom and why."));
@@ -243,9 +240,8 @@ final class JournalVerifier {
         .forEach(
             id ->
                 violations.add(
-                    new IntegrityViolation(
+                    journal.violation(
                         IntegrityViolation.Kind.NOT_ERASED,
-                        journal.entryName(presentValues.getOrDefault(id, 0L)),
                         presentValues.getOrDefault(id, 0L),
                         "a personal value that was erased is still stored with it.")));
   }

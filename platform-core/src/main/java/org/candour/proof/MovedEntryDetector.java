@@ -24,12 +24,7 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
     ByteString previous = Sha256.START;
     for (AuditEntryRow row : all) {
       if (!row.previous().equals(previous)) {
-        return Optional.of(
-            new IntegrityViolation(
-                IntegrityViolation.Kind.UNLINKED,
-                journal.entryName(row.sequence()),
-                row.sequence(),
-                ""));
+        return Optional.of(journal.violation(IntegrityViolation.Kind.UNLINKED, row.sequence(), ""));
       }
       previous = row.hash();
     }

@@ -85,12 +85,7 @@ final class ProjectionVerifier {
               LongPredicate skipped = restored ? snapshot.skippedNumbers(year) : number -> false;
               for (long number = 1; number <= last; number++) {
                 if (!used.contains(number) && !skipped.test(number)) {
-                  violations.add(
-                      new IntegrityViolation(
-                          IntegrityViolation.Kind.COUNT,
-                          "The cases of " + year,
-                          0,
-                          "number " + number + " was given to a case that is not there."));
+                  miscounted(year, number, "was given to a case that is not there.");
                   break;
                 }
               }
@@ -100,14 +95,14 @@ final class ProjectionVerifier {
                   .findFirst()
                   .ifPresent(
                       number ->
-                          violations.add(
-                              new IntegrityViolation(
-                                  IntegrityViolation.Kind.COUNT,
-                                  "The cases of " + year,
-                                  0,
-                                  "number "
-                                      + number
-                                      + " is used in a reference, and was never allocated.")));
+                          miscounted(
+                              year, number, "is used in a reference, and was never allocated."));
             });
+  }
+
+  private void miscounted(int year, long number, String fault) {
+    String message = "number " + number + " " + fault;
+    violations.add(
+        new IntegrityViolation(IntegrityViolation.Kind.COUNT, "The cases of " + year, 0, message));
   }
 }

@@ -110,18 +110,7 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
 
   private static void letterhead(StringBuilder out, Letterhead letterhead) {
     out.append("<div class=\"letterhead\">");
-    letterhead
-        .logo()
-        .ifPresent(
-            logo ->
-                out.append("<div>")
-                    .append(
-                        image(
-                            "Logo",
-                            logo.widthInMillimetres(),
-                            logo.heightInMillimetres(),
-                            logo.png()))
-                    .append("</div>"));
+    letterhead.logo().ifPresent(logo -> out.append("<div>").append(image(logo)).append("</div>"));
     out.append("<p class=\"sender\">").append(escape(letterhead.organisation())).append("</p>");
     if (!letterhead.contact().isEmpty()) {
       out.append("<p class=\"from\">")
@@ -316,5 +305,17 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
                     ? Character.toString(letter)
                     : String.format(Locale.ROOT, "\\%06x", letter))
         .collect(Collectors.joining("", "'", "'"));
+  }
+
+  static String image(Logo logo) {
+    return image("Logo", logo.widthInMillimetres(), logo.heightInMillimetres(), logo.png());
+  }
+
+  static String image(Passage.Picture picture) {
+    return image(
+        picture.drawing().description(),
+        picture.widthInMillimetres(),
+        picture.heightInMillimetres(),
+        picture.drawing().toPng());
   }
 }

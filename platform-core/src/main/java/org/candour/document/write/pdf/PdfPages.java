@@ -36,21 +36,13 @@ import org.candour.document.write.pdf.Booklet.UnprintableReason;
  * other page is imported as a picture, so that what it hides cannot be extracted from the booklet.
  * Scripts, links and embedded files are never copied.
  */
-final class PdfPages {
+record PdfPages(FlattenedPdf pdf, PDDocument target) {
 
   /** The longer side of a page that is imported as a picture: 170 dots an inch on A4. */
   private static final float PICTURE_PIXELS = 2_000;
 
   private static final long MAX_PICTURE_BYTES = 100L << 20;
   private static final Set<String> TEXT_OPERATORS = Set.of("Tj", "TJ", "'", "\"");
-
-  private final FlattenedPdf pdf;
-  private final PDDocument target;
-
-  private PdfPages(FlattenedPdf pdf, PDDocument target) {
-    this.pdf = pdf;
-    this.target = target;
-  }
 
   /**
    * Returns the pages, and adds to the remarks what they do not show.

@@ -92,16 +92,8 @@ final class ReportHtml {
   private void owner(Letterhead letterhead) {
     letterhead
         .logo()
-        .ifPresent(
-            logo ->
-                out.append("<div class=\"logo\">")
-                    .append(
-                        BookletHtmlBuilder.image(
-                            "Logo",
-                            logo.widthInMillimetres(),
-                            logo.heightInMillimetres(),
-                            logo.png()))
-                    .append("</div>"));
+        .map(BookletHtmlBuilder::image)
+        .ifPresent(logo -> out.append("<div class=\"logo\">").append(logo).append("</div>"));
     text("p", " class=\"name\"", letterhead.organisation());
   }
 
@@ -194,12 +186,7 @@ final class ReportHtml {
     } else if (passage instanceof Passage.Bars bars) {
       bars(block, bars);
     } else if (passage instanceof Passage.Picture picture) {
-      out.append(
-          BookletHtmlBuilder.image(
-              picture.drawing().description(),
-              picture.widthInMillimetres(),
-              picture.heightInMillimetres(),
-              picture.drawing().toPng()));
+      out.append(BookletHtmlBuilder.image(picture));
     } else {
       PlainPassages.texts(passage).forEach(words -> text("p", "", words));
     }

@@ -156,12 +156,7 @@ final class TextFlow {
       out.append("</ul>");
     } else if (block.passage() instanceof Passage.Picture picture) {
       out.append("<div class=\"picture\"").append(id).append('>');
-      out.append(
-          BookletHtmlBuilder.image(
-              picture.drawing().description(),
-              picture.widthInMillimetres(),
-              picture.heightInMillimetres(),
-              picture.drawing().toPng()));
+      out.append(BookletHtmlBuilder.image(picture));
       out.append("</div>");
     } else { // a table with only a header row is not a table to a screen reader
       element(out, "p", id, "There are no entries.");
