@@ -18,17 +18,11 @@ import org.candour.domain.body.AgendaItem.Shows;
 /**
  * Parses a body's standing agenda items, each for every meeting or for meetings in given months.
  */
-final class AgendaParser {
+record AgendaParser(FrameworkParseContext context) {
   private static final KeywordSet<Shows> SHOWS =
       new KeywordSet<>(Shows.OPEN_ACTIONS)
           .and(Shows.OPEN_ACTIONS.keyword(), Shows.OPEN_ACTIONS)
           .and(Shows.OVERDUE_ACTIONS.keyword(), Shows.OVERDUE_ACTIONS);
-
-  private final FrameworkParseContext context;
-
-  AgendaParser(FrameworkParseContext context) {
-    this.context = context;
-  }
 
   Agenda agenda(YamlSection body) {
     return new Agenda(
@@ -48,9 +42,7 @@ final class AgendaParser {
         section.has("in") ? MonthListParser.of(section, "in", context) : Set.<Month>of(),
         publicity(section, exempt),
         exempt ? Optional.of(section.text("because")) : Optional.empty(),
-        section.items("lists").stream()
-            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::listing))
-            .toList(),
+        section.sections("lists", this::listing),
         section
             .optionalText("shows")
             .map(text -> SHOWS.of(Optional.of(text), context.frameworkErrors())));

@@ -17,12 +17,7 @@ import org.candour.domain.framework.Constitution;
 import org.candour.domain.rule.Rule;
 
 /** Parses a body: its seats, chair, quorum and voting method. */
-public final class BodyParser {
-  private final FrameworkParseContext context;
-
-  public BodyParser(FrameworkParseContext context) {
-    this.context = context;
-  }
+public record BodyParser(FrameworkParseContext context) {
 
   public Constitution body(YamlSection section) {
     Rule rule = context.rules().of(section);
@@ -35,7 +30,7 @@ public final class BodyParser {
         new Body(
             section.id(),
             section.text("name"),
-            section.texts("also called").stream().map(YamlNode.Text::text).toList(),
+            section.strings("also called"),
             List.copyOf(seats.values()),
             chair.chair(section, seats),
             rule.cites(),
@@ -94,9 +89,7 @@ public final class BodyParser {
         section.id(),
         section.text("name"),
         agency.map(id -> context.names().check(SymbolKind.AGENCY, id)),
-        section.texts("held by").stream()
-            .map(id -> context.names().check(SymbolKind.POST, id))
-            .toList(),
+        context.names().checkAll(SymbolKind.POST, section.texts("held by")),
         places(section),
         new CriterionParser(context).parseOptional(section, "when"),
         section.texts("is").stream()

@@ -117,10 +117,7 @@ final class ChairParser {
   }
 
   private ChairRule byCase(YamlSection section) {
-    List<ChairByCase.Line> lines =
-        section.items("by case").stream()
-            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::line))
-            .toList();
+    List<ChairByCase.Line> lines = section.sections("by case", this::line);
     return new ChairByCase(lines, post(section, "otherwise"));
   }
 

@@ -11,24 +11,13 @@ import org.candour.domain.body.Exclusion;
 import org.candour.domain.rule.Rule;
 
 /** Parses the conditions of an appointment: exclusions, required declarations and who appoints. */
-public final class EligibilityParser {
-  private final FrameworkParseContext context;
-
-  public EligibilityParser(FrameworkParseContext context) {
-    this.context = context;
-  }
+public record EligibilityParser(FrameworkParseContext context) {
 
   public Eligibility eligibility(YamlSection section) {
     return new Eligibility(
-        section.items("not if").stream()
-            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::exclusion))
-            .toList(),
-        section.texts("appointment asks").stream()
-            .map(id -> context.names().check(SymbolKind.APPOINTMENT_ASK, id))
-            .toList(),
-        section.texts("appointed by").stream()
-            .map(id -> context.names().check(SymbolKind.POST, id))
-            .toList());
+        section.sections("not if", this::exclusion),
+        context.names().checkAll(SymbolKind.APPOINTMENT_ASK, section.texts("appointment asks")),
+        context.names().checkAll(SymbolKind.POST, section.texts("appointed by")));
   }
 
   private Exclusion exclusion(YamlSection section) {

@@ -14,24 +14,14 @@ import org.candour.domain.quorum.vote.Hurdle;
 import org.candour.domain.quorum.vote.Hurdles;
 
 /** Parses weighted voting: the weight of each seat and the thresholds that a vote must reach. */
-final class HurdleParser {
-  private final FrameworkParseContext context;
-  private final Set<String> seats;
-
-  HurdleParser(FrameworkParseContext context, Set<String> seats) {
-    this.context = context;
-    this.seats = seats;
-  }
+record HurdleParser(FrameworkParseContext context, Set<String> seats) {
 
   Hurdles hurdles(YamlSection section, Electorate voters) {
     Map<String, Integer> weights = new LinkedHashMap<>();
     section
         .entries("weights", node -> section.text(node))
         .forEach((seat, text) -> text.ifPresent(t -> weights.put(seat(seat, t), weight(t))));
-    List<Hurdle> hurdles =
-        section.items("hurdles").stream()
-            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::hurdle))
-            .toList();
+    List<Hurdle> hurdles = section.sections("hurdles", this::hurdle);
     if (hurdles.isEmpty()) {
       section.reportError(Kind.NO_PARTS, "hurdles");
     }

@@ -12,12 +12,7 @@ import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.rule.Rule;
 
 /** Parses how often a body meets, given as one rule or a list of rules. */
-final class MeetingsParser {
-  private final FrameworkParseContext context;
-
-  MeetingsParser(FrameworkParseContext context) {
-    this.context = context;
-  }
+record MeetingsParser(FrameworkParseContext context) {
 
   List<MeetingProgramme> meetings(YamlSection body) {
     return body.items("meetings").stream()

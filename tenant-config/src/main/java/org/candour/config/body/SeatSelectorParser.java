@@ -8,12 +8,7 @@ import org.candour.config.yaml.YamlSection;
 import org.candour.domain.quorum.SeatClass;
 
 /** Parses a selection of seats: those with a tag, those without it, or all. */
-final class SeatSelectorParser {
-  private final FrameworkParseContext context;
-
-  SeatSelectorParser(FrameworkParseContext context) {
-    this.context = context;
-  }
+record SeatSelectorParser(FrameworkParseContext context) {
 
   /** Parses {@code of seats} or {@code of other seats}. With neither, all seats are selected. */
   SeatClass seats(YamlSection section) {

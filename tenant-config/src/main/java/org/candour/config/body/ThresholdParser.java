@@ -10,22 +10,15 @@ import org.candour.config.yaml.YamlSection;
 import org.candour.domain.quorum.Threshold;
 
 /** Parses a threshold: {@code at least} or {@code more than} a number or a share. */
-final class ThresholdParser {
+record ThresholdParser(FrameworkParseContext context) {
   private static final Pattern SHARE = Pattern.compile("([1-9][0-9]{0,2})/([1-9][0-9]{0,2})");
-  private final FrameworkParseContext context;
-
-  ThresholdParser(FrameworkParseContext context) {
-    this.context = context;
-  }
 
   Threshold bar(YamlSection section) {
     Optional<YamlNode.Text> more = section.optionalText("more than");
     Optional<YamlNode.Text> least =
         more.isPresent() ? section.optionalText("at least") : section.requiredText("at least");
     if (more.isPresent() && least.isPresent()) {
-      context
-          .frameworkErrors()
-          .add(least.get().location(), Kind.BAD_VALUE, "at least", "needed with “more than”");
+      context.report(least.get().location(), Kind.BAD_VALUE, "at least", "needed with “more than”");
     }
     return more.or(() -> least)
         .flatMap(text -> of(text, more.isPresent()))

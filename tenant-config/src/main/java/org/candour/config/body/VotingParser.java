@@ -123,13 +123,11 @@ final class VotingParser {
   /** Parses a casting vote, which is valid only with a majority of those voting. */
   private Voting casting(YamlNode node, String way, Electorate voters) {
     if (!way.equals(VOTING)) {
-      context
-          .frameworkErrors()
-          .add(
-              node.location(),
-              Kind.BAD_VALUE,
-              "casting vote",
-              "valid for this way of deciding: “" + VOTING + "”");
+      context.report(
+          node.location(),
+          Kind.BAD_VALUE,
+          "casting vote",
+          "valid for this way of deciding: “" + VOTING + "”");
     }
     return YamlSection.read(
         node,
@@ -155,13 +153,11 @@ final class VotingParser {
   }
 
   private void reportUnknownMethod(YamlNode.Text way) {
-    context
-        .frameworkErrors()
-        .add(
-            way.location(),
-            Kind.NOT_ONE_OF,
-            way.text(),
-            "agreement of all present, majority of those voting, majority of those present,"
-                + " majority of the membership, all members in favour");
+    context.report(
+        way.location(),
+        Kind.NOT_ONE_OF,
+        way.text(),
+        "agreement of all present, majority of those voting, majority of those present,"
+            + " majority of the membership, all members in favour");
   }
 }

@@ -25,22 +25,19 @@ record EngineReply(
     Optional<Chair> chair,
     Optional<Constitution> constitution) {
 
+  private EngineReply(List<Reason> refused, List<EntryFlag> marks) {
+    this(refused, marks, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
   static EngineReply empty() {
-    return new EngineReply(
-        List.of(),
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new EngineReply(List.of(), List.of());
   }
 
   /**
    * Creates a reply with these refusal reasons. An empty list means that the action was accepted.
    */
   static EngineReply refusing(List<Reason> reasons) {
-    return new EngineReply(
-        reasons, List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    return new EngineReply(reasons, List.of());
   }
 
   static EngineReply of(Ruling ruling) {
@@ -49,18 +46,11 @@ record EngineReply(
     }
     List<EntryFlag> marks = new ArrayList<>();
     ((Ruling.Admitted) ruling).entries().forEach(entry -> marks.addAll(entry.verdict().marks()));
-    return new EngineReply(
-        List.of(), marks, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    return new EngineReply(List.of(), marks);
   }
 
   static EngineReply of(AppointmentValidationResult result) {
-    return new EngineReply(
-        result.refused(),
-        result.marks(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new EngineReply(result.refused(), result.marks());
   }
 
   /** Returns this reply with the results of a meeting held under the given constitution. */

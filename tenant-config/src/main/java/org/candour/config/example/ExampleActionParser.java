@@ -6,41 +6,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.parser.KeywordSet;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
-import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.pathway.DecisionOption;
-import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.engine.contacts.ContactFields;
 
 /** Parses one action in an example. The key that is present determines the kind of action. */
 record ExampleActionParser(ExampleParseContext readers, Optional<String> defaultReview) {
-  private static final Map<String, Ballot> BALLOTS =
-      Map.of("in favour", Ballot.AYE, "against", Ballot.NO);
-  private static final Map<String, ExampleCommand.Part> PARTS =
-      Map.of(
-          "in the room", new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM),
-          "remote", new ExampleCommand.Part(Optional.empty(), MeetingMode.REMOTE),
-          "deputy",
-              new ExampleCommand.Part(Optional.of(AttendanceClass.DEPUTY), MeetingMode.IN_ROOM),
-          "invited",
-              new ExampleCommand.Part(Optional.of(AttendanceClass.INVITEE), MeetingMode.IN_ROOM),
-          "in attendance",
-              new ExampleCommand.Part(
-                  Optional.of(AttendanceClass.IN_ATTENDANCE), MeetingMode.IN_ROOM),
-          "presenting",
-              new ExampleCommand.Part(Optional.of(AttendanceClass.PRESENTER), MeetingMode.IN_ROOM));
+  private static final KeywordSet<Optional<Ballot>> BALLOTS =
+      new KeywordSet<>(Optional.<Ballot>empty())
+          .and("against", Optional.of(Ballot.NO))
+          .and("in favour", Optional.of(Ballot.AYE));
+  private static final ExampleCommand.Part IN_ROOM =
+      new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM);
+  private static final KeywordSet<ExampleCommand.Part> PARTS =
+      new KeywordSet<>(IN_ROOM)
+          .and("in the room", IN_ROOM)
+          .and("remote", new ExampleCommand.Part(Optional.empty(), MeetingMode.REMOTE))
+          .and("deputy", ExampleCommand.Part.inRoomAs(AttendanceClass.DEPUTY))
+          .and("invited", ExampleCommand.Part.inRoomAs(AttendanceClass.INVITEE))
+          .and("in attendance", ExampleCommand.Part.inRoomAs(AttendanceClass.IN_ATTENDANCE))
+          .and("presenting", ExampleCommand.Part.inRoomAs(AttendanceClass.PRESENTER));
 
-  private static final KeywordSet<ExampleLists.Item> ITEMS = items();
+  private static final KeywordSet<ExampleLists.Item> ITEMS =
+      KeywordSet.ofEnum(ExampleLists.Item.ACTION, ExampleLists.Item::keyword);
   private static final KeywordSet<Integer> POSITIONS =
       new KeywordSet<>(1).and("first", 1).and("second", 2).and("third", 3);
   private static final KeywordSet<String> OUTCOMES =
@@ -49,14 +45,6 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
           .and("declined", "declined")
           .and("could not be reached", "not-reached")
           .and("decided not to", ContactFields.NOT_ATTEMPTED);
-
-  private static KeywordSet<ExampleLists.Item> items() {
-    KeywordSet<ExampleLists.Item> items = new KeywordSet<>(ExampleLists.Item.ACTION);
-    for (ExampleLists.Item item : ExampleLists.Item.values()) {
-      items = items.and(item.keyword(), item);
-    }
-    return items;
-  }
 
   ExampleAction parse(YamlSection section) {
     Optional<String> review =
@@ -107,7 +95,8 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
               .isPresent();
       return new ExampleCommand.Do(
           id(step),
-          readers.optionalReference(section, "answer", "answer", answers(step)),
+          readers.optionalReference(
+              section, "answer", "answer", outcomes(step, Step.Obligation.class)),
           readers.optionalReference(
               section, "agency", "agency", readers.framework().agencies().keySet()),
           answers(section, questions(step), sendsReport));
@@ -116,7 +105,8 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
       Optional<Step> step = step(section, "decide", review);
       return new ExampleCommand.Decide(
           id(step),
-          readers.requiredReference(section, "option", "option", options(step)),
+          readers.requiredReference(
+              section, "option", "option", outcomes(step, Step.Decision.class)),
           optionalMeeting(section),
           answers(section, questions(step)));
     }
@@ -124,7 +114,8 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
       Optional<Step> step = step(section, "endorse", review);
       return new ExampleCommand.Endorse(
           id(step),
-          readers.requiredReference(section, "outcome", "outcome", outcomes(step)),
+          readers.requiredReference(
+              section, "outcome", "outcome", outcomes(step, Step.Endorsement.class)),
           optionalMeeting(section),
           answers(section, questions(step)));
     }
@@ -136,7 +127,8 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
       Optional<Step> step = step(section, "settle", review);
       return new ExampleCommand.Settle(
           id(step),
-          readers.requiredReference(section, "option", "option", options(step)),
+          readers.requiredReference(
+              section, "option", "option", outcomes(step, Step.Decision.class)),
           optionalMeeting(section),
           answers(section, questions(step)));
     }
@@ -229,25 +221,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
         section.optionalString("chair"),
         section.optionalString("business"),
         section.flag("votes", false),
-        casting(section));
-  }
-
-  /** Parses the chair's casting vote. */
-  private Optional<Ballot> casting(YamlSection section) {
-    Optional<YamlNode.Text> text = section.optionalText("casting vote");
-    Optional<Ballot> ballot = text.map(YamlNode.Text::text).map(BALLOTS::get);
-    text.filter(t -> ballot.isEmpty())
-        .ifPresent(
-            t ->
-                readers
-                    .frameworkErrors()
-                    .add(
-                        t.location(),
-                        Kind.NOT_ONE_OF,
-                        t.text(),
-                        String.join(", ", new TreeSet<>(BALLOTS.keySet())),
-                        readers.frameworkErrors().nearest(t.text(), BALLOTS.keySet())));
-    return ballot;
+        BALLOTS.of(section.optionalText("casting vote"), readers.frameworkErrors()));
   }
 
   private Map<String, ExampleCommand.Part> present(YamlSection section) {
@@ -255,35 +229,15 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
     Optional<YamlNode> node = section.required("present");
     if (node.isPresent() && node.get() instanceof YamlNode.Keys keys) {
       keys.entries()
-          .forEach((personName, entry) -> present.put(personName, part(section, entry.value())));
-    } else {
-      readers
-          .set(section, "present")
           .forEach(
-              personName ->
+              (personName, entry) ->
                   present.put(
-                      personName, new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM)));
+                      personName,
+                      PARTS.of(section.text(entry.value()), readers.frameworkErrors())));
+    } else {
+      readers.set(section, "present").forEach(personName -> present.put(personName, IN_ROOM));
     }
     return present;
-  }
-
-  private ExampleCommand.Part part(YamlSection section, YamlNode node) {
-    Optional<YamlNode.Text> text = section.text(node);
-    ExampleCommand.Part part = text.map(YamlNode.Text::text).map(PARTS::get).orElse(null);
-    if (part == null) {
-      text.ifPresent(
-          t ->
-              readers
-                  .frameworkErrors()
-                  .add(
-                      t.location(),
-                      Kind.NOT_ONE_OF,
-                      t.text(),
-                      String.join(", ", PARTS.keySet()),
-                      readers.frameworkErrors().nearest(t.text(), PARTS.keySet())));
-      return new ExampleCommand.Part(Optional.empty(), MeetingMode.IN_ROOM);
-    }
-    return part;
   }
 
   private Set<String> bodies() {
@@ -306,21 +260,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
     return step.map(Step::questions).orElse(List.of());
   }
 
-  private static List<String> answers(Optional<Step> step) {
-    return step.filter(Step.Obligation.class::isInstance)
-        .map(s -> ((Step.Obligation) s).answers().stream().map(Option::id).toList())
-        .orElse(List.of());
-  }
-
-  private static List<String> options(Optional<Step> step) {
-    return step.filter(Step.Decision.class::isInstance)
-        .map(s -> ((Step.Decision) s).options().stream().map(DecisionOption::id).toList())
-        .orElse(List.of());
-  }
-
-  private static List<String> outcomes(Optional<Step> step) {
-    return step.filter(Step.Endorsement.class::isInstance)
-        .map(s -> ((Step.Endorsement) s).outcomes().stream().map(EndorsementOutcome::id).toList())
-        .orElse(List.of());
+  private static List<String> outcomes(Optional<Step> step, Class<? extends Step> kind) {
+    return step.filter(kind::isInstance).map(StepGraph::outcomeIds).orElse(List.of());
   }
 }

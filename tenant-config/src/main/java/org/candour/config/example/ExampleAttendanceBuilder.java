@@ -10,7 +10,6 @@ import java.util.Set;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.Body;
-import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.SeatOffer;
 import org.candour.domain.body.SeatResolver;
 import org.candour.domain.criteria.Facts;
@@ -117,10 +116,7 @@ record ExampleAttendanceBuilder(ExampleRun run) {
           .ifPresent(
               seat -> {
                 taken.merge(seat.id(), 1, Integer::sum);
-                present.put(
-                    personName,
-                    new ExampleCommand.Part(
-                        Optional.of(AttendanceClass.MEMBER), MeetingMode.IN_ROOM));
+                present.put(personName, ExampleCommand.Part.inRoomAs(AttendanceClass.MEMBER));
               });
     }
     return new ExampleCommand.Meeting(

@@ -37,7 +37,11 @@ sealed interface ExampleCommand {
    * How a person attends a meeting. With no attendance class, they attend as a member or deputy
    * according to their appointment.
    */
-  record Part(Optional<AttendanceClass> as, MeetingMode mode) {}
+  record Part(Optional<AttendanceClass> as, MeetingMode mode) {
+    static Part inRoomAs(AttendanceClass as) {
+      return new Part(Optional.of(as), MeetingMode.IN_ROOM);
+    }
+  }
 
   /**
    * The attendance and votes at a meeting.
@@ -62,8 +66,7 @@ sealed interface ExampleCommand {
      */
     Meeting chairedBy(String personName) {
       Map<String, Part> attendees = new LinkedHashMap<>(present);
-      attendees.putIfAbsent(
-          personName, new Part(Optional.of(AttendanceClass.IN_ATTENDANCE), MeetingMode.IN_ROOM));
+      attendees.putIfAbsent(personName, Part.inRoomAs(AttendanceClass.IN_ATTENDANCE));
       return new Meeting(
           attendees,
           against,

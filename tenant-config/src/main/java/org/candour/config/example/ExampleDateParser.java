@@ -54,6 +54,6 @@ final class ExampleDateParser {
   }
 
   private static EventTime at(LocalDate day, LocalTime time) {
-    return new AtInstant(day.atTime(time).atZone(LondonTime.LONDON).toInstant());
+    return new AtInstant(LondonTime.at(day, time));
   }
 }

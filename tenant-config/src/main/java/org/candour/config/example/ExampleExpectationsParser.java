@@ -20,9 +20,9 @@ record ExampleExpectationsParser(ExampleParseContext readers) {
             readers.texts(section, "steps"),
             readers.lists(section, "options")),
         new ExampleExpectations.Meeting(
-            text(section, "quorum"),
+            section.optionalString("quorum"),
             maybe(section, "missing"),
-            text(section, "vote"),
+            section.optionalString("vote"),
             maybe(section, "chair")),
         new ExampleExpectations.People(
             readers.lists(section, "seats"),
@@ -64,9 +64,5 @@ record ExampleExpectationsParser(ExampleParseContext readers) {
 
   private Optional<Set<String>> maybe(YamlSection section, String key) {
     return section.has(key) ? Optional.of(readers.set(section, key)) : Optional.empty();
-  }
-
-  private static Optional<String> text(YamlSection section, String key) {
-    return section.optionalString(key);
   }
 }

@@ -43,9 +43,7 @@ record ExampleParseContext(Framework framework, ErrorCollector frameworkErrors) 
   }
 
   Set<String> set(YamlSection section, String key) {
-    Set<String> all = new LinkedHashSet<>();
-    section.texts(key).forEach(text -> all.add(text.text()));
-    return all;
+    return new LinkedHashSet<>(section.strings(key));
   }
 
   Set<String> set(YamlSection section, String key, String kind, Collection<String> ids) {
@@ -78,13 +76,7 @@ record ExampleParseContext(Framework framework, ErrorCollector frameworkErrors) 
   }
 
   Set<String> list(YamlSection section, YamlNode node) {
-    Set<String> all = new LinkedHashSet<>();
-    if (node instanceof YamlNode.Items items) {
-      items.items().forEach(item -> section.text(item).ifPresent(t -> all.add(t.text())));
-    } else {
-      section.text(node).ifPresent(t -> all.add(t.text()));
-    }
-    return all;
+    return new LinkedHashSet<>(texts(section, node));
   }
 
   Optional<Instant> moment(YamlSection section, String key) {

@@ -38,20 +38,12 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
             readers.set(section, "absent", "post", readers.framework().posts().keySet()),
             review,
             facts(section),
-            section.items("given").stream()
-                .map(node -> YamlSection.read(node, readers.frameworkErrors(), parser::parse))
-                .toList(),
+            section.sections("given", parser::parse),
             section.subsection("when", parser::parse).orElse(noAction(section)),
             section
                 .subsection("then", new ExampleExpectationsParser(readers)::parse)
                 .orElse(ExampleExpectationsParser.accepted()));
-    List<Example> rows =
-        section.items("rows").stream()
-            .map(
-                node ->
-                    YamlSection.read(
-                        node, readers.frameworkErrors(), row -> row(example, row, parser)))
-            .toList();
+    List<Example> rows = section.sections("rows", row -> row(example, row, parser));
     return rows.isEmpty() ? List.of(example) : rows;
   }
 

@@ -25,14 +25,13 @@ import org.candour.config.tree.PolicyPath;
  */
 public record PolicySectionRemoval(
     String text,
-    List<YamlEdit> edits,
     List<String> kept,
     List<FrameworkError> named,
     List<String> notes,
     List<PolicyPath> dependants) {
 
   public PolicySectionRemoval {
-    edits = List.copyOf(edits);
+
     kept = List.copyOf(kept);
     named = List.copyOf(named);
     notes = List.copyOf(notes);
@@ -71,7 +70,6 @@ public record PolicySectionRemoval(
         ParsedDraft.of(policy.yaml(), UploadContext.unknown()).frameworkErrors();
     return new PolicySectionRemoval(
         without,
-        edits,
         orphans.stream().map(ruleKeys -> String.valueOf(ruleKeys.get("says"))).toList(),
         ParsedDraft.of(without, UploadContext.unknown()).frameworkErrors().stream()
             .filter(error -> before.stream().noneMatch(old -> same(old, error)))

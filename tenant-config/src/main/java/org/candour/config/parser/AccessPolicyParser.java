@@ -12,12 +12,7 @@ import org.candour.domain.time.Limit;
  * Parses who answers a request for access to a case, how long access lasts, and what a user must
  * declare before seeing its papers.
  */
-public final class AccessPolicyParser {
-  private final FrameworkParseContext context;
-
-  public AccessPolicyParser(FrameworkParseContext context) {
-    this.context = context;
-  }
+public record AccessPolicyParser(FrameworkParseContext context) {
 
   public CaseAccessRules access(YamlSection root) {
     return root.node("access")

@@ -17,23 +17,13 @@ import org.candour.domain.pathway.DeadlineAnchor;
  * review, the request for a return, a planned date, a body's next meeting, or the first or last of
  * several.
  */
-final class AnchorParser {
+record AnchorParser(FrameworkParseContext context, StepSymbolTable steps, String ownStep) {
   static final String REFERRAL = "referral";
   private static final String REQUEST = "the request";
   private static final String DELAY = "the delay";
   private static final String PLANNED = "planned ";
   private static final Pattern MEETING =
       Pattern.compile("next meeting (of|in the calendar of) (\\S+)(?: after (\\S+))?");
-
-  private final FrameworkParseContext context;
-  private final StepSymbolTable steps;
-  private final String ownStep;
-
-  AnchorParser(FrameworkParseContext context, StepSymbolTable steps, String ownStep) {
-    this.ownStep = ownStep;
-    this.context = context;
-    this.steps = steps;
-  }
 
   /** Parses the event under {@code of}. */
   DeadlineAnchor of(YamlSection section) {
@@ -142,7 +132,7 @@ final class AnchorParser {
     String id = of.text();
     boolean fact = context.names().has(SymbolKind.FACT, id);
     if (fact && steps.has(id)) {
-      context.frameworkErrors().add(of.location(), Kind.NAME_TWICE, id, "a fact", "a step");
+      context.report(of.location(), Kind.NAME_TWICE, id, "a fact", "a step");
     } else if (!fact && !steps.has(id)) {
       List<String> all = new ArrayList<>(steps.ids());
       all.addAll(context.factIds());

@@ -27,7 +27,7 @@ record AuditParser(FrameworkParseContext context, Rule ofMatter) {
         context.rules().optionalRule(section).orElse(ofMatter),
         SCOPES.of(section.requiredText("of"), context.frameworkErrors()),
         section.text("answered at"),
-        section.texts("grades").stream().map(YamlNode.Text::text).toList(),
+        section.strings("grades"),
         List.copyOf(section.subsections("questions", this::question).values()),
         section.optionalString("report"));
   }

@@ -11,16 +11,8 @@ import org.candour.domain.pathway.Step;
  * Parses the duties of the case itself, which apply whatever review follows. Only duty steps are
  * allowed; decisions and endorsements belong to a review.
  */
-public final class CaseDutiesParser {
+public record CaseDutiesParser(FrameworkParseContext context, StepSymbolTable duties) {
   static final String KEY = "case duties";
-
-  private final FrameworkParseContext context;
-  private final StepSymbolTable duties;
-
-  public CaseDutiesParser(FrameworkParseContext context, StepSymbolTable duties) {
-    this.context = context;
-    this.duties = duties;
-  }
 
   /** Returns the duties as a pathway; empty if there are none. */
   public Optional<ReviewType> read(YamlSection root) {
@@ -38,14 +30,12 @@ public final class CaseDutiesParser {
         .stepOfReview(section.id())
         .ifPresent(
             review ->
-                context
-                    .frameworkErrors()
-                    .add(
-                        section.location(),
-                        Kind.NAME_TWICE,
-                        section.id(),
-                        "a duty of the case",
-                        "a step of “" + review + "”"));
+                context.report(
+                    section.location(),
+                    Kind.NAME_TWICE,
+                    section.id(),
+                    "a duty of the case",
+                    "a step of “" + review + "”"));
     return step.caseDuty(section);
   }
 }

@@ -4,21 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.Limit;
 
 /** Parses the escalation path for disagreements, level by level. */
-public final class EscalationPathParser {
+public record EscalationPathParser(FrameworkParseContext context) {
   private static final String ONE_OF = "one of";
-
-  private final FrameworkParseContext context;
-
-  public EscalationPathParser(FrameworkParseContext context) {
-    this.context = context;
-  }
 
   public EscalationPath parse(YamlSection section) {
     Rule rule = context.rules().of(section);
@@ -26,12 +19,8 @@ public final class EscalationPathParser {
         section.id(),
         section.text("name"),
         rule,
-        section.items("rungs").stream().map(this::level).toList(),
-        section.items("blocks").stream().map(node -> block(node, rule)).toList());
-  }
-
-  private EscalationPath.Block block(YamlNode node, Rule ofLadder) {
-    return YamlSection.read(node, context.frameworkErrors(), s -> block(s, ofLadder));
+        section.sections("rungs", this::level),
+        section.sections("blocks", block -> block(block, rule)));
   }
 
   /** Parses what is blocked during an escalation. It must name steps or reviews. */
@@ -49,13 +38,9 @@ public final class EscalationPathParser {
         new CriterionParser(context).parseOptional(section, "unless"));
   }
 
-  private EscalationPath.EscalationLevel level(YamlNode node) {
-    return YamlSection.read(
-        node,
-        context.frameworkErrors(),
-        s ->
-            new EscalationPath.EscalationLevel(
-                routes(s), timeAllowed(s), context.rules().optionalRule(s)));
+  private EscalationPath.EscalationLevel level(YamlSection section) {
+    return new EscalationPath.EscalationLevel(
+        routes(section), timeAllowed(section), context.rules().optionalRule(section));
   }
 
   private Optional<Limit> timeAllowed(YamlSection level) {
@@ -74,10 +59,7 @@ public final class EscalationPathParser {
     if (!level.has(ONE_OF)) {
       return List.of(route(level));
     }
-    List<EscalationPath.Route> routes =
-        level.items(ONE_OF).stream()
-            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::route))
-            .toList();
+    List<EscalationPath.Route> routes = level.sections(ONE_OF, this::route);
     if (routes.isEmpty()) {
       level.reportError(Kind.NO_PARTS, ONE_OF);
     }

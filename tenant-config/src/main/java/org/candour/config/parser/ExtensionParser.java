@@ -74,9 +74,7 @@ final class ExtensionParser {
       Extension turn = turns.get(i);
       boolean usedUp = turns.get(i - 1).times().isPresent();
       if (!usedUp && !grantsMore(turns.get(i - 1).upTo(), turn.upTo())) {
-        context
-            .frameworkErrors()
-            .add(items.items().get(i).location(), Kind.NEVER_NEEDED, turn.authorityNames());
+        context.report(items.items().get(i).location(), Kind.NEVER_NEEDED, turn.authorityNames());
       }
     }
   }

@@ -14,7 +14,7 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.Option;
 
 /** Parses a typed field: a fact of the case or a question on a form. */
-final class FieldParser {
+record FieldParser(FrameworkParseContext context) {
   /** The keys that define a field. */
   static final List<String> KEYS =
       List.of(
@@ -29,12 +29,6 @@ final class FieldParser {
           "personal",
           "means",
           "columns");
-
-  private final FrameworkParseContext context;
-
-  FieldParser(FrameworkParseContext context) {
-    this.context = context;
-  }
 
   Field field(String id, YamlSection section) {
     if (!section.peek("one of") && section.has("repeats")) {
@@ -177,16 +171,14 @@ final class FieldParser {
             ? List.of("yes", "no")
             : field.options().stream().map(Option::id).toList();
     if (!answers.contains(answer.text())) {
-      context
-          .frameworkErrors()
-          .add(
-              answer.location(),
-              Kind.NOT_AN_ANSWER,
-              answer.text(),
-              answers.isEmpty()
-                  ? "allowed here, because the question has no list of answers"
-                  : String.join(", ", answers),
-              context.frameworkErrors().nearest(answer.text(), answers));
+      context.report(
+          answer.location(),
+          Kind.NOT_AN_ANSWER,
+          answer.text(),
+          answers.isEmpty()
+              ? "allowed here, because the question has no list of answers"
+              : String.join(", ", answers),
+          context.frameworkErrors().nearest(answer.text(), answers));
     }
   }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError.Kind;
+import org.candour.config.error.SourceLocation;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.form.FactRules;
@@ -54,6 +55,10 @@ public final class FrameworkParseContext {
 
   public ErrorCollector frameworkErrors() {
     return errors;
+  }
+
+  public void report(SourceLocation at, Kind kind, String... arguments) {
+    errors.add(at, kind, arguments);
   }
 
   /** Reports a value that is not what its key takes, such as "a whole number". */

@@ -50,7 +50,7 @@ public final class FrequencyParser {
   private LocalDate since(YamlNode.Text text) {
     LocalDate day = FrameworkDateParser.parse(text, context.frameworkErrors());
     if (day.getYear() < EventTime.FIRST_YEAR || day.getYear() > EventTime.LAST_YEAR) {
-      context.frameworkErrors().add(text.location(), Kind.NO_SUCH_DAY, text.text());
+      context.report(text.location(), Kind.NO_SUCH_DAY, text.text());
       return LocalDate.EPOCH;
     }
     return day;

@@ -2,10 +2,15 @@ package org.candour.config.parser;
 
 import java.time.DayOfWeek;
 import java.time.Month;
+import java.time.format.TextStyle;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.yaml.YamlNode;
@@ -87,23 +92,25 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("refuses", NoResponseRule.REFUSES)
           .and("not set", NoResponseRule.NOT_SET);
 
-  static final KeywordSet<ReportTemplate.Listing> REPORT_LISTINGS = reportListings();
+  static final KeywordSet<ReportTemplate.Listing> REPORT_LISTINGS =
+      ofEnum(ReportTemplate.Listing.CASE_DETAILS, ReportTemplate.Listing::keyword);
 
-  static final KeywordSet<RecordFigure> FIGURES = figures();
+  static final KeywordSet<RecordFigure> FIGURES =
+      ofEnum(RecordFigure.OPEN_ACTIONS, RecordFigure::keyword);
 
-  static final KeywordSet<Optional<Prefill>> PREFILLS = prefills();
+  static final KeywordSet<Optional<Prefill>> PREFILLS =
+      optional(List.of(Prefill.values()), Prefill::keyword);
 
-  static final KeywordSet<Optional<Meaning>> MEANINGS = declarableMeanings();
+  static final KeywordSet<Optional<Meaning>> MEANINGS =
+      optional(Meaning.declarable(), Meaning::keyword);
 
   static final KeywordSet<Optional<Replacement>> REPLACEMENTS =
-      new KeywordSet<>(Optional.<Replacement>empty())
-          .and(Replacement.RECORD.keyword(), Optional.of(Replacement.RECORD))
-          .and(Replacement.REPORT.keyword(), Optional.of(Replacement.REPORT))
-          .and(Replacement.GUIDANCE.keyword(), Optional.of(Replacement.GUIDANCE));
+      optional(List.of(Replacement.values()), Replacement::keyword);
   static final KeywordSet<Integer> TIMES =
       new KeywordSet<>(1).and("once", 1).and("twice", 2).and("three times", 3);
 
-  static final KeywordSet<StatutoryReview> STATUTORY_REVIEWS = statutoryReviews();
+  static final KeywordSet<StatutoryReview> STATUTORY_REVIEWS =
+      ofEnum(StatutoryReview.OTHER, StatutoryReview::keyword);
   public static final KeywordSet<RemoteAttendanceRule> REMOTE =
       new KeywordSet<>(RemoteAttendanceRule.COUNTS)
           .and("counts", RemoteAttendanceRule.COUNTS)
@@ -148,14 +155,7 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
           .and("half year", 6)
           .and("year", 12);
   static final KeywordSet<DayOfWeek> WEEKDAYS =
-      new KeywordSet<>(DayOfWeek.MONDAY)
-          .and("Monday", DayOfWeek.MONDAY)
-          .and("Tuesday", DayOfWeek.TUESDAY)
-          .and("Wednesday", DayOfWeek.WEDNESDAY)
-          .and("Thursday", DayOfWeek.THURSDAY)
-          .and("Friday", DayOfWeek.FRIDAY)
-          .and("Saturday", DayOfWeek.SATURDAY)
-          .and("Sunday", DayOfWeek.SUNDAY);
+      ofEnum(DayOfWeek.MONDAY, day -> day.getDisplayName(TextStyle.FULL, Locale.UK));
 
   /**
    * Maps {@code only on} to the excluded days of the week. The empty set means non-working days.
@@ -164,19 +164,7 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
       new KeywordSet<>(Set.<DayOfWeek>of()).and("working days", Set.of());
 
   static final KeywordSet<Month> MONTHS =
-      new KeywordSet<>(Month.JANUARY)
-          .and("January", Month.JANUARY)
-          .and("February", Month.FEBRUARY)
-          .and("March", Month.MARCH)
-          .and("April", Month.APRIL)
-          .and("May", Month.MAY)
-          .and("June", Month.JUNE)
-          .and("July", Month.JULY)
-          .and("August", Month.AUGUST)
-          .and("September", Month.SEPTEMBER)
-          .and("October", Month.OCTOBER)
-          .and("November", Month.NOVEMBER)
-          .and("December", Month.DECEMBER);
+      ofEnum(Month.JANUARY, month -> month.getDisplayName(TextStyle.FULL, Locale.UK));
   public static final KeywordSet<String> HOLIDAYS =
       new KeywordSet<>("england-and-wales")
           .and("england-and-wales", "england-and-wales")
@@ -187,44 +175,18 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
     this(Map.of(), otherwise);
   }
 
-  private static KeywordSet<ReportTemplate.Listing> reportListings() {
-    KeywordSet<ReportTemplate.Listing> all = new KeywordSet<>(ReportTemplate.Listing.CASE_DETAILS);
-    for (ReportTemplate.Listing listing : ReportTemplate.Listing.values()) {
-      all = all.and(listing.keyword(), listing);
-    }
-    return all;
+  public static <E extends Enum<E>> KeywordSet<E> ofEnum(E otherwise, Function<E, String> keyword) {
+    Map<String, E> all = new LinkedHashMap<>();
+    EnumSet.allOf(otherwise.getDeclaringClass())
+        .forEach(value -> all.put(keyword.apply(value), value));
+    return new KeywordSet<>(all, otherwise);
   }
 
-  private static KeywordSet<RecordFigure> figures() {
-    KeywordSet<RecordFigure> all = new KeywordSet<>(RecordFigure.OPEN_ACTIONS);
-    for (RecordFigure figure : RecordFigure.values()) {
-      all = all.and(figure.keyword(), figure);
-    }
-    return all;
-  }
-
-  private static KeywordSet<Optional<Prefill>> prefills() {
-    KeywordSet<Optional<Prefill>> all = new KeywordSet<>(Optional.empty());
-    for (Prefill prefill : Prefill.values()) {
-      all = all.and(prefill.keyword(), Optional.of(prefill));
-    }
-    return all;
-  }
-
-  private static KeywordSet<Optional<Meaning>> declarableMeanings() {
-    KeywordSet<Optional<Meaning>> all = new KeywordSet<>(Optional.empty());
-    for (Meaning meaning : Meaning.declarable()) {
-      all = all.and(meaning.keyword(), Optional.of(meaning));
-    }
-    return all;
-  }
-
-  private static KeywordSet<StatutoryReview> statutoryReviews() {
-    KeywordSet<StatutoryReview> all = new KeywordSet<>(StatutoryReview.OTHER);
-    for (StatutoryReview kind : StatutoryReview.values()) {
-      all = all.and(kind.keyword(), kind);
-    }
-    return all;
+  private static <E> KeywordSet<Optional<E>> optional(
+      Iterable<E> values, Function<E, String> keyword) {
+    Map<String, Optional<E>> all = new LinkedHashMap<>();
+    values.forEach(value -> all.put(keyword.apply(value), Optional.of(value)));
+    return new KeywordSet<>(all, Optional.empty());
   }
 
   public KeywordSet<T> and(String word, T meaning) {

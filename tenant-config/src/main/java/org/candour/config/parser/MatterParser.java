@@ -49,8 +49,8 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
             section
                 .optionalString("register")
                 .orElseGet(() -> context.names().displayName(SymbolKind.REVIEW, section.id())),
-            section.texts("columns").stream().map(YamlNode.Text::text).toList(),
-            section.texts("score").stream().map(YamlNode.Text::text).toList(),
+            section.strings("columns"),
+            section.strings("score"),
             section.texts("next agenda").stream().map(steps::checkDecision).toList(),
             section.flag(ACTIONS, false),
             section.subsection("period report", new PeriodReportParser(context)::report),

@@ -6,12 +6,7 @@ import org.candour.config.yaml.YamlSection;
 import org.candour.domain.framework.Occasion;
 
 /** Parses an occasion: an event that can trigger a requirement outside any review. */
-public final class OccasionParser {
-  private final FrameworkParseContext context;
-
-  public OccasionParser(FrameworkParseContext context) {
-    this.context = context;
-  }
+public record OccasionParser(FrameworkParseContext context) {
 
   public Occasion occasion(YamlSection section) {
     Optional<YamlNode.Text> review = section.optionalText("review");

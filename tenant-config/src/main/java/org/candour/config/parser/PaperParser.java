@@ -11,12 +11,7 @@ import org.candour.domain.pathway.Paper;
  * Parses a review's paper: its sources and how they are merged, who can see it, and how long it
  * remains a draft.
  */
-public final class PaperParser {
-  private final FrameworkParseContext context;
-
-  public PaperParser(FrameworkParseContext context) {
-    this.context = context;
-  }
+public record PaperParser(FrameworkParseContext context) {
 
   public Paper paper(YamlSection section) {
     context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
@@ -28,16 +23,16 @@ public final class PaperParser {
             .requiredText("review")
             .map(id -> context.names().check(SymbolKind.REVIEW, id))
             .orElse(""),
-        section.texts("drawn from").stream().map(YamlNode.Text::text).toList(),
+        section.strings("drawn from"),
         seenBy(section),
-        step(section, "draft until"),
+        section.optionalString("draft until"),
         merges(section));
   }
 
   /** Parses {@code entries of} and {@code in order of}, which must be given together. */
   private static Optional<Paper.Merge> merges(YamlSection section) {
-    Optional<String> question = step(section, "entries of");
-    Optional<String> by = step(section, "in order of");
+    Optional<String> question = section.optionalString("entries of");
+    Optional<String> by = section.optionalString("in order of");
     if (question.isPresent() != by.isPresent()) {
       section.reportError(Kind.MISSING, question.isPresent() ? "in order of" : "entries of");
     }
@@ -45,20 +40,14 @@ public final class PaperParser {
   }
 
   private List<Paper.Access> seenBy(YamlSection section) {
-    return section.items("seen by").stream()
-        .map(node -> YamlSection.read(node, context.frameworkErrors(), this::access))
-        .toList();
+    return section.sections("seen by", this::access);
   }
 
   private Paper.Access access(YamlSection section) {
     return new Paper.Access(
         new OwnerParser(context).responsible(section),
-        step(section, "after"),
-        step(section, "until"),
-        step(section, "once"));
-  }
-
-  private static Optional<String> step(YamlSection section, String key) {
-    return section.optionalString(key);
+        section.optionalString("after"),
+        section.optionalString("until"),
+        section.optionalString("once"));
   }
 }

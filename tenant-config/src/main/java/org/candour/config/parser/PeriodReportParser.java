@@ -14,16 +14,9 @@ record PeriodReportParser(FrameworkParseContext context) {
       new KeywordSet<>(ReportPeriod.YEAR)
           .and("year", ReportPeriod.YEAR)
           .and("quarter", ReportPeriod.QUARTER);
-  private static final KeywordSet<PeriodReportTemplate.Listing> LISTINGS = listings();
-
-  private static KeywordSet<PeriodReportTemplate.Listing> listings() {
-    KeywordSet<PeriodReportTemplate.Listing> keywords =
-        new KeywordSet<>(PeriodReportTemplate.Listing.REFERRALS);
-    for (PeriodReportTemplate.Listing listing : PeriodReportTemplate.Listing.values()) {
-      keywords = keywords.and(listing.keyword(), listing);
-    }
-    return keywords;
-  }
+  private static final KeywordSet<PeriodReportTemplate.Listing> LISTINGS =
+      KeywordSet.ofEnum(
+          PeriodReportTemplate.Listing.REFERRALS, PeriodReportTemplate.Listing::keyword);
 
   PeriodReportTemplate report(YamlSection section) {
     section.required("sections");
@@ -53,8 +46,7 @@ record PeriodReportParser(FrameworkParseContext context) {
             .map(text -> LISTINGS.of(Optional.of(text), context.frameworkErrors()))
             .toList();
     List<String> counts = types(section, "counts");
-    List<String> questions =
-        section.texts("counts answers to").stream().map(YamlNode.Text::text).toList();
+    List<String> questions = section.strings("counts answers to");
     List<String> registers = types(section, "registers");
     return new PeriodReportTemplate.Section(
         section.id(),
@@ -70,8 +62,6 @@ record PeriodReportParser(FrameworkParseContext context) {
   }
 
   private List<String> types(YamlSection section, String key) {
-    return section.texts(key).stream()
-        .map(id -> context.names().check(SymbolKind.REVIEW, id))
-        .toList();
+    return context.names().checkAll(SymbolKind.REVIEW, section.texts(key));
   }
 }

@@ -1,7 +1,6 @@
 package org.candour.config.parser;
 
 import java.util.Optional;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.rule.Rule;
@@ -19,12 +18,9 @@ record PublicationParser(FrameworkParseContext context, Rule ofStep) {
     Optional<String> document = section.optionalString("document");
     return new PublicationRules(
         KeywordSet.RELEASE_KINDS.of(section.requiredText("as"), context.frameworkErrors()),
-        section
-            .optionalText("to")
-            .map(to -> TO_EVERY_AGENCY.of(Optional.of(to), context.frameworkErrors()))
-            .orElse(false),
+        TO_EVERY_AGENCY.of(section.optionalText("to"), context.frameworkErrors()),
         document,
-        section.texts(WITHHELD).stream().map(YamlNode.Text::text).toList(),
+        section.strings(WITHHELD),
         section.flag("names the reviewer", false),
         section.optionalText("stays for").map(new TimeAmountParser(context)::days),
         context.rules().optionalRule(section).orElse(ofStep));

@@ -23,12 +23,7 @@ import org.candour.domain.rule.Rule;
  * Parses the questions asked at one point. A question with a fact's id and no name asks for that
  * fact, and its answer becomes the fact's value. Any other question needs its own id.
  */
-final class QuestionListParser {
-  private final FrameworkParseContext context;
-
-  QuestionListParser(FrameworkParseContext context) {
-    this.context = context;
-  }
+record QuestionListParser(FrameworkParseContext context) {
 
   /** Parses {@code asks}. A question's {@code for} may name only the given options. */
   List<PathwayQuestion> questions(YamlSection section, Set<String> options) {
@@ -72,8 +67,8 @@ final class QuestionListParser {
 
   /** Parses {@code replaced by}, of a question, a confirmation or a duty. */
   static Optional<Replacement> replacement(FrameworkParseContext context, YamlSection section) {
-    Optional<YamlNode.Text> keyword = section.optionalText("replaced by");
-    return keyword.flatMap(text -> KeywordSet.REPLACEMENTS.of(keyword, context.frameworkErrors()));
+    return KeywordSet.REPLACEMENTS.of(
+        section.optionalText("replaced by"), context.frameworkErrors());
   }
 
   /** {@code DocumentCheck} verifies the steps, and that the question takes a document. */
@@ -82,11 +77,9 @@ final class QuestionListParser {
     covered.forEach(id -> references.add(new Reference(section.id(), id)));
     return new DocumentRules(
         section.optionalString("signs off"),
-        section.texts("template").stream().map(YamlNode.Text::text).toList(),
-        section.texts("linked from").stream().map(YamlNode.Text::text).toList(),
-        section.texts("comments from").stream()
-            .map(body -> context.names().check(SymbolKind.BODY, body))
-            .toList(),
+        section.strings("template"),
+        section.strings("linked from"),
+        context.names().checkAll(SymbolKind.BODY, section.texts("comments from")),
         covered.stream().map(YamlNode.Text::text).toList());
   }
 
@@ -130,9 +123,8 @@ final class QuestionListParser {
   private Field question(YamlSection section) {
     FieldParser part = new FieldParser(context);
     if (context.fact(section.id()).isPresent()) {
-      context
-          .frameworkErrors()
-          .add(section.location(), Kind.NAME_TWICE, section.id(), "a fact", "a separate question");
+      context.report(
+          section.location(), Kind.NAME_TWICE, section.id(), "a fact", "a separate question");
     }
     if (FieldParser.KEYS.stream().noneMatch(section::peek)) {
       context.names().check(SymbolKind.FACT, new YamlNode.Text(section.location(), section.id()));

@@ -12,16 +12,10 @@ import org.candour.domain.rule.Rule;
 /**
  * Parses the reminder schedule of a framework or of one step, including any additional recipients.
  */
-public final class RemindersParser {
+public record RemindersParser(FrameworkParseContext context) {
   private static final String RUNGS = "rungs";
   private static final String BEFORE = "working days before";
   private static final String AFTER = "working days after";
-
-  private final FrameworkParseContext context;
-
-  public RemindersParser(FrameworkParseContext context) {
-    this.context = context;
-  }
 
   /** Parses {@code reminders}; empty if the key is absent. */
   public Optional<ReminderSchedule> reminders(YamlSection section) {
@@ -31,10 +25,7 @@ public final class RemindersParser {
   private ReminderSchedule schedule(YamlSection section) {
     Rule rule = context.rules().of(section);
     section.required(RUNGS);
-    List<Reminder> all =
-        section.items(RUNGS).stream()
-            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::reminder))
-            .toList();
+    List<Reminder> all = section.sections(RUNGS, this::reminder);
     if (all.isEmpty() && section.peek(RUNGS)) {
       section.reportError(Kind.NO_PARTS, RUNGS);
     }

@@ -35,18 +35,14 @@ record ReportParser(FrameworkParseContext context) {
             .map(
                 text -> KeywordSet.REPORT_LISTINGS.of(Optional.of(text), context.frameworkErrors()))
             .toList(),
-        ids(section, "drafted from"),
-        ids(section, "covers"),
+        section.strings("drafted from"),
+        section.strings("covers"),
         section.flag("optional", false),
         section.flag("needs text", false));
   }
 
   private static List<String> requiredIds(YamlSection section, String key) {
     section.required(key);
-    return ids(section, key);
-  }
-
-  private static List<String> ids(YamlSection section, String key) {
-    return section.texts(key).stream().map(YamlNode.Text::text).toList();
+    return section.strings(key);
   }
 }

@@ -9,16 +9,10 @@ import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.pathway.RetentionRules.RetentionPeriod;
 
 /** Parses the retention period for each kind of record. */
-public final class RetentionParser {
+public record RetentionParser(FrameworkParseContext context) {
   private static final Pattern AMOUNT = Pattern.compile("([1-9][0-9]{0,2}) (year|month)s?");
   private static final String AN_AMOUNT = "years or months, such as 25 years or 18 months";
   private static final int YEAR = 12;
-
-  private final FrameworkParseContext context;
-
-  public RetentionParser(FrameworkParseContext context) {
-    this.context = context;
-  }
 
   public RetentionRules retention(YamlSection root) {
     return root.subsection("retention", this::read).orElse(RetentionRules.notSet());
@@ -26,9 +20,7 @@ public final class RetentionParser {
 
   private RetentionRules read(YamlSection section) {
     return new RetentionRules(
-        section.items("cases").stream()
-            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::ofCases))
-            .toList(),
+        section.sections("cases", this::ofCases),
         section.subsection(
             "cases without a review", yamlSection -> retentionPeriod(yamlSection, List.of())),
         section.subsection("meetings", yamlSection -> retentionPeriod(yamlSection, List.of())),
@@ -37,10 +29,7 @@ public final class RetentionParser {
 
   private RetentionPeriod ofCases(YamlSection section) {
     return retentionPeriod(
-        section,
-        section.texts("reviews").stream()
-            .map(id -> context.names().check(SymbolKind.REVIEW, id))
-            .toList());
+        section, context.names().checkAll(SymbolKind.REVIEW, section.texts("reviews")));
   }
 
   private RetentionPeriod retentionPeriod(YamlSection section, List<String> reviews) {

@@ -16,12 +16,7 @@ import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Rule;
 
 /** Parses a review type: its tests, referral and steps. */
-public final class ReviewParser {
-  private final FrameworkParseContext context;
-
-  public ReviewParser(FrameworkParseContext context) {
-    this.context = context;
-  }
+public record ReviewParser(FrameworkParseContext context) {
 
   public java.util.Map<String, ReviewType> reviews(YamlSection root) {
     return root.entries(
@@ -116,9 +111,7 @@ public final class ReviewParser {
         facts,
         new QuestionListParser(context).questions(section, Set.of()),
         section.optionalText("reason").map(context.rules()::resolve),
-        section.items("warnings").stream()
-            .map(node -> YamlSection.read(node, context.frameworkErrors(), this::warning))
-            .toList());
+        section.sections("warnings", this::warning));
   }
 
   private ReferralWarning warning(YamlSection section) {

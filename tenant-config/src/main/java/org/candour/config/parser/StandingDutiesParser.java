@@ -53,14 +53,12 @@ public final class StandingDutiesParser {
                 .map(type -> context.names().check(SymbolKind.REVIEW, type)));
     RecurringDuty other = all.putIfAbsent(duty.id(), duty);
     if (other != null) {
-      context
-          .frameworkErrors()
-          .add(
-              section.location(),
-              Kind.NAME_TWICE,
-              duty.id(),
-              "the duty “" + other.name() + "”",
-              "the duty “" + duty.name() + "”");
+      context.report(
+          section.location(),
+          Kind.NAME_TWICE,
+          duty.id(),
+          "the duty “" + other.name() + "”",
+          "the duty “" + duty.name() + "”");
     }
     return duty;
   }

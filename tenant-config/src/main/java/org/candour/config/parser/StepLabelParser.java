@@ -24,10 +24,7 @@ final class StepLabelParser {
 
   /** Creates a parser for a review's steps. Unless it lists its stages, the steps order them. */
   static StepLabelParser ofReview(FrameworkParseContext frameworkParseContext, YamlSection review) {
-    return new StepLabelParser(
-        frameworkParseContext,
-        review.texts("stages").stream().map(YamlNode.Text::text).toList(),
-        true);
+    return new StepLabelParser(frameworkParseContext, review.strings("stages"), true);
   }
 
   /** Creates a parser for the duties of the case, which have no stages or clocks. */
@@ -43,7 +40,7 @@ final class StepLabelParser {
         ofReview ? text(step, "clock") : Optional.empty(),
         ofReview ? text(step, "milestone") : Optional.empty(),
         ofReview ? text(step, "phase") : Optional.empty(),
-        step.texts("guidance").stream().map(YamlNode.Text::text).toList());
+        step.strings("guidance"));
   }
 
   private static Optional<String> text(YamlSection step, String key) {

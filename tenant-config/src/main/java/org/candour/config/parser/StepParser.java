@@ -203,13 +203,11 @@ final class StepParser {
     }
     String text = given.get().text();
     if (!text.matches("meeting( of \\S+)?")) {
-      context
-          .frameworkErrors()
-          .add(
-              given.get().location(),
-              Kind.BAD_VALUE,
-              text,
-              "“meeting”, or “meeting of” and the id of a group");
+      context.report(
+          given.get().location(),
+          Kind.BAD_VALUE,
+          text,
+          "“meeting”, or “meeting of” and the id of a group");
       return Optional.empty();
     }
     Optional<String> body =

@@ -3,6 +3,7 @@ package org.candour.config.parser;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -166,5 +167,9 @@ public final class SymbolTable {
   /** Returns the display name of each id of a kind. */
   Map<String, String> ids(SymbolKind kind) {
     return all.getOrDefault(kind, Map.of());
+  }
+
+  public List<String> checkAll(SymbolKind kind, List<YamlNode.Text> references) {
+    return references.stream().map(reference -> check(kind, reference)).toList();
   }
 }

@@ -34,7 +34,7 @@ import org.candour.domain.time.WorkingDays;
  * August" and "day 15". "Day n" follows the partnership's counting convention; "n working days"
  * always starts on the following day.
  */
-final class TimeAmountParser {
+record TimeAmountParser(FrameworkParseContext context) {
   private static final Pattern AMOUNT =
       Pattern.compile("(\\d{1,4})(\\.5)? (hour|working day|day|week|month)s?");
   private static final Pattern DAY = Pattern.compile("day (\\d{1,4})");
@@ -75,12 +75,6 @@ final class TimeAmountParser {
   private static final String A_WINDOW =
       "a window such as 7 and 13 working days, or day 2 and day 5";
 
-  private final FrameworkParseContext context;
-
-  TimeAmountParser(FrameworkParseContext context) {
-    this.context = context;
-  }
-
   Limit amount(YamlNode.Text text) {
     return read(text, AN_AMOUNT, this::amount);
   }
@@ -113,7 +107,7 @@ final class TimeAmountParser {
   }
 
   private void reportInvalid(YamlNode.Text text, String form, String meant) {
-    context.frameworkErrors().add(text.location(), Kind.BAD_VALUE, text.text(), form, meant);
+    context.report(text.location(), Kind.BAD_VALUE, text.text(), form, meant);
   }
 
   /** Builds a window, reporting an error if it closes before it opens. */
@@ -121,7 +115,7 @@ final class TimeAmountParser {
     try {
       return new TimeWindow(opens, closes);
     } catch (IllegalArgumentException e) {
-      context.frameworkErrors().add(text.location(), Kind.EMPTY_WINDOW, text.text());
+      context.report(text.location(), Kind.EMPTY_WINDOW, text.text());
       return new TimeWindow(new Days(0), new Days(0));
     }
   }
@@ -198,7 +192,7 @@ final class TimeAmountParser {
     Optional<LocalDate> first = day(text, once.group(1), once.group(2), once.group(3));
     Optional<LocalDate> last = day(text, once.group(4), once.group(5), once.group(6));
     if (first.isPresent() && last.isPresent() && last.get().isBefore(first.get())) {
-      context.frameworkErrors().add(text.location(), Kind.EMPTY_WINDOW, text.text());
+      context.report(text.location(), Kind.EMPTY_WINDOW, text.text());
     }
     return new BlackoutDays.Once(first.orElse(LocalDate.EPOCH), last.orElse(LocalDate.EPOCH));
   }
@@ -207,9 +201,7 @@ final class TimeAmountParser {
     try {
       return Optional.of(LocalDate.of(Integer.parseInt(year), month(month), Integer.parseInt(day)));
     } catch (DateTimeException e) {
-      context
-          .frameworkErrors()
-          .add(text.location(), Kind.NO_SUCH_DAY, day + " " + month + " " + year);
+      context.report(text.location(), Kind.NO_SUCH_DAY, day + " " + month + " " + year);
       return Optional.empty();
     }
   }
@@ -229,7 +221,7 @@ final class TimeAmountParser {
     try {
       return MonthDay.of(month(month), Integer.parseInt(day));
     } catch (DateTimeException e) {
-      context.frameworkErrors().add(text.location(), Kind.NO_SUCH_DAY, day + " " + month);
+      context.report(text.location(), Kind.NO_SUCH_DAY, day + " " + month);
       return NO_DAY;
     }
   }

@@ -210,10 +210,7 @@ final class TimeLimitParser {
     if (section.items("earliest of").isEmpty()) {
       section.reportError(Kind.NO_PARTS, "earliest of");
     }
-    return new TimeLimitShape.Earliest(
-        section.items("earliest of").stream()
-            .map(item -> YamlSection.read(item, context.frameworkErrors(), this::within))
-            .toList());
+    return new TimeLimitShape.Earliest(section.sections("earliest of", this::within));
   }
 
   private TimeLimitShape recurring(YamlSection section) {

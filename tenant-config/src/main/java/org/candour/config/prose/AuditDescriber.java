@@ -8,47 +8,37 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 
 /** Describes what makes a matter an audit. */
-record AuditDescriber(ReviewType type, AuditRules audit) {
+record AuditDescriber(ReviewType type, AuditRules audit, ClauseCollector clauses) {
   private static final String TOPIC = "Audit";
 
-  void addTo(ClauseCollector clauses) {
+  void addStatements() {
     clauses.addStatement(
         audit.rule(),
         TOPIC,
         audit.hasSubjects()
             ? "This is an audit of case files. Each agency answers the same questions about each subject."
             : "This is a self-assessment. Each organisation grades itself, starting from its last answers, and the grades are moderated.");
-    clauses
-        .forKey("answered at")
-        .addStatement(
-            audit.rule(),
-            TOPIC,
-            "Answering every question completes "
-                + FrameworkDisplayNames.quoted(
-                    type.step(audit.returns()).map(Step::name).orElse(audit.returns()))
-                + ". The questions cannot be changed once the audit is sent.");
+    add(
+        "answered at",
+        "Answering every question completes "
+            + FrameworkDisplayNames.quoted(
+                type.step(audit.returns()).map(Step::name).orElse(audit.returns()))
+            + ". The questions cannot be changed once the audit is sent.");
     AuditReportTemplate.of(type)
         .ifPresent(
             report ->
-                clauses
-                    .forKey("report")
-                    .addStatement(
-                        audit.rule(),
-                        TOPIC,
-                        FrameworkDisplayNames.quoted(report.name())
-                            + " is drafted from the results, findings and actions. Sending it completes "
-                            + FrameworkDisplayNames.quoted(report.step().name())
-                            + "."));
+                add(
+                    "report",
+                    FrameworkDisplayNames.quoted(report.name())
+                        + " is drafted from the results, findings and actions. Sending it completes "
+                        + FrameworkDisplayNames.quoted(report.step().name())
+                        + "."));
     if (!audit.grades().isEmpty()) {
-      clauses
-          .forKey("grades")
-          .addStatement(
-              audit.rule(),
-              TOPIC,
-              "It starts with the grades "
-                  + Sentence.and(
-                      audit.grades().stream().map(FrameworkDisplayNames::quoted).toList())
-                  + ".");
+      add(
+          "grades",
+          "It starts with the grades "
+              + Sentence.and(audit.grades().stream().map(FrameworkDisplayNames::quoted).toList())
+              + ".");
     }
     for (AuditRules.Standard standard : audit.questions()) {
       AuditQuestion question = standard.question();
@@ -67,5 +57,9 @@ record AuditDescriber(ReviewType type, AuditRules audit) {
                     case NUMERIC -> ", which is answered with a number.";
                   });
     }
+  }
+
+  private void add(String key, String statement) {
+    clauses.forKey(key).addStatement(audit.rule(), TOPIC, statement);
   }
 }

@@ -66,8 +66,7 @@ final class BodyChapterBuilder {
                         "Meetings",
                         "It meets in public, except for items that are exempt for a stated reason. The public can send questions before a meeting starts."));
     constitution.agenda().items().forEach(this::item);
-    return new PolicyChapter(
-        "body-" + body.id(), body.name(), clauses.at(), clauses.all(), List.of());
+    return clauses.chapter("body-" + body.id(), body.name());
   }
 
   private void describeMeetings(MeetingProgramme programme) {
@@ -199,32 +198,21 @@ final class BodyChapterBuilder {
 
   private void quorum(ClauseCollector clauses, String topic, Quorum quorum, Optional<Rule> rule) {
     if (quorum instanceof QuorumNotSet silence) {
-      notSet(clauses, silence, topic);
+      if (!silence.adopted() || silence.recommended().isEmpty()) {
+        clauses.addNotSet(rule(), topic, QuorumNotSet.silent().displayText());
+      }
+      silence
+          .recommended()
+          .map(BodyChapterBuilder::describeRequirements)
+          .ifPresent(text -> recommend("recommended quorum", topic, silence.adopted(), text));
     } else {
       clauses.addStatement(rule.orElseGet(this::rule), topic, describeRequirements(quorum));
     }
   }
 
-  private void notSet(ClauseCollector clauses, QuorumNotSet silence, String topic) {
-    Optional<RuleDescription> recommended =
-        silence.recommended().map(BodyChapterBuilder::describeRequirements);
-    if (silence.adopted() && recommended.isPresent()) {
-      this.clauses
-          .forKey("recommended quorum")
-          .addStatement(
-              rule(), topic, ADOPTED + recommended.get().message(), recommended.get().parts());
-      return;
-    }
-    clauses.addNotSet(rule(), topic, QuorumNotSet.silent().displayText());
-    recommended.ifPresent(
-        description ->
-            this.clauses
-                .forKey("recommended quorum")
-                .addStatement(
-                    rule(),
-                    topic,
-                    "Recommended: " + description.message() + BINDS,
-                    description.parts()));
+  private void recommend(String key, String topic, boolean adopted, RuleDescription rule) {
+    String text = adopted ? ADOPTED + rule.message() : "Recommended: " + rule.message() + BINDS;
+    clauses.forKey(key).addStatement(rule(), topic, text, rule.parts());
   }
 
   /** Describes a quorum. A compound quorum becomes a list. */
@@ -247,7 +235,14 @@ final class BodyChapterBuilder {
 
   private void voting(ClauseCollector clauses, String topic, Voting voting, Optional<Rule> rule) {
     if (voting instanceof VotingNotSet silence) {
-      notSet(clauses, silence, topic);
+      if (!silence.adopted() || silence.recommended().isEmpty()) {
+        clauses.addNotSet(rule(), topic, VotingNotSet.silent().displayText());
+      }
+      silence
+          .recommended()
+          .map(way -> new RuleDescription(way.displayText(), weights(way)))
+          .ifPresent(
+              text -> recommend("recommended way to decide", topic, silence.adopted(), text));
     } else {
       clauses.addStatement(
           rule.orElseGet(this::rule), topic, voting.displayText(), weights(voting));
@@ -264,27 +259,6 @@ final class BodyChapterBuilder {
                     .after("The chair only has a casting vote where"));
       }
     }
-  }
-
-  private void notSet(ClauseCollector clauses, VotingNotSet silence, String topic) {
-    Optional<Voting> recommended = silence.recommended();
-    if (silence.adopted() && recommended.isPresent()) {
-      this.clauses
-          .forKey("recommended way to decide")
-          .addStatement(
-              rule(), topic, ADOPTED + recommended.get().displayText(), weights(recommended.get()));
-      return;
-    }
-    clauses.addNotSet(rule(), topic, VotingNotSet.silent().displayText());
-    recommended.ifPresent(
-        voting ->
-            this.clauses
-                .forKey("recommended way to decide")
-                .addStatement(
-                    rule(),
-                    topic,
-                    "Recommended: " + voting.displayText() + BINDS,
-                    weights(voting)));
   }
 
   private List<RuleDescription> weights(Voting voting) {

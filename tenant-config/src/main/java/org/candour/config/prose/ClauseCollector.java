@@ -10,11 +10,11 @@ import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 
 /** Collects a chapter's statements, grouped by rule in order of first appearance. */
-final class ClauseCollector {
-  private final FrameworkDisplayNames displayNames;
-  private final Map<Rule, List<PolicyStatement>> statementsByRule;
-  private final Predicate<AdditionalRules> additionalRuleFilter;
-  private final String at;
+record ClauseCollector(
+    FrameworkDisplayNames displayNames,
+    String at,
+    Predicate<AdditionalRules> additionalRuleFilter,
+    Map<Rule, List<PolicyStatement>> statementsByRule) {
 
   /** Creates a collector for a document path and everything under it. */
   ClauseCollector(FrameworkDisplayNames frameworkDisplayNames, String path) {
@@ -32,17 +32,6 @@ final class ClauseCollector {
     this(frameworkDisplayNames, path, additionalRuleFilter, new LinkedHashMap<>());
   }
 
-  private ClauseCollector(
-      FrameworkDisplayNames displayNames,
-      String at,
-      Predicate<AdditionalRules> additionalRuleFilter,
-      Map<Rule, List<PolicyStatement>> statementsByRule) {
-    this.displayNames = displayNames;
-    this.at = at;
-    this.additionalRuleFilter = additionalRuleFilter;
-    this.statementsByRule = statementsByRule;
-  }
-
   /** Returns a view that attributes statements to a child key. */
   ClauseCollector forKey(String key) {
     return forPath(at + "." + key);
@@ -51,11 +40,6 @@ final class ClauseCollector {
   /** Returns a view that attributes statements to another path. */
   ClauseCollector forPath(String path) {
     return new ClauseCollector(displayNames, path, additionalRuleFilter, statementsByRule);
-  }
-
-  /** Returns the document path being described. */
-  String at() {
-    return at;
   }
 
   void addStatement(Rule rule, String topic, String message) {
@@ -101,5 +85,9 @@ final class ClauseCollector {
                     displayNames.additionalRules(e.getKey(), additionalRuleFilter),
                     e.getValue()))
         .toList();
+  }
+
+  PolicyChapter chapter(String id, String title) {
+    return new PolicyChapter(id, title, at, all(), List.of());
   }
 }

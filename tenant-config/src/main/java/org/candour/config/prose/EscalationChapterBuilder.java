@@ -26,8 +26,7 @@ record EscalationChapterBuilder(FrameworkDisplayNames displayNames) {
               within(path, clauseCollector.forKey("rungs"));
               path.blocks().forEach(block -> block(path, block, clauseCollector.forKey("blocks")));
             });
-    return new PolicyChapter(
-        "ladders", "Escalation routes", clauses.at(), clauses.all(), List.of());
+    return clauses.chapter("ladders", "Escalation routes");
   }
 
   /** Returns the sentence that introduces the list of levels. */

@@ -1,5 +1,6 @@
 package org.candour.config.prose;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,12 +111,8 @@ record FrameworkDisplayNames(Framework framework) {
             .flatMap(type -> type.step(matcher.step()).stream())
             .findFirst();
     String name = quoted(step.map(Step::name).orElse(matcher.step()));
-    List<String> outcomes =
-        step.map(StepGraph::outcomes).orElse(List.of()).stream()
-            .filter(option -> matcher.outcomes().contains(option.id()))
-            .map(option -> quoted(option.label()))
-            .toList();
-    return outcomes.isEmpty() ? name : name + " with the outcome " + Sentence.or(outcomes);
+    String outcomes = labels(step.map(StepGraph::outcomes).orElse(List.of()), matcher.outcomes());
+    return outcomes.isEmpty() ? name : name + " with the outcome " + outcomes;
   }
 
   /** Returns the names of the agencies with a tag. */
@@ -148,5 +145,15 @@ record FrameworkDisplayNames(Framework framework) {
   static String quotedQuestion(Stream<Field> questions, String id) {
     return quoted(
         questions.filter(field -> field.id().equals(id)).map(Field::label).findFirst().orElse(id));
+  }
+
+  /** Lists the labels of the chosen options as alternatives, or returns "" if there are none. */
+  static String labels(List<Option> options, Collection<String> chosen) {
+    List<String> labels =
+        options.stream()
+            .filter(option -> chosen.contains(option.id()))
+            .map(option -> quoted(option.label()))
+            .toList();
+    return labels.isEmpty() ? "" : Sentence.or(labels);
   }
 }

@@ -58,7 +58,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
                     "The result is reported to " + Sentence.and(duty.tells()) + ".");
               }
             });
-    return new PolicyChapter("duties", "Recurring tasks", clauses.at(), clauses.all(), List.of());
+    return clauses.chapter("duties", "Recurring tasks");
   }
 
   /**
@@ -72,7 +72,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
   PolicyChapter reminders() {
     ClauseCollector clauses = new ClauseCollector(displayNames, "reminders");
     reminders("Anyone with a task", displayNames.framework().reminders(), clauses);
-    return new PolicyChapter("reminders", "Reminders", clauses.at(), clauses.all(), List.of());
+    return clauses.chapter("reminders", "Reminders");
   }
 
   /** Adds the reminder schedule, if the policy sets one. */
@@ -95,8 +95,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
         .papers()
         .values()
         .forEach(paper -> paper(paper, clauses.forKey(paper.id())));
-    return new PolicyChapter(
-        "papers", "Papers and who can see them", clauses.at(), clauses.all(), List.of());
+    return clauses.chapter("papers", "Papers and who can see them");
   }
 
   PolicyChapter access() {
@@ -119,8 +118,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
                                 ? " Alternatively, they can declare a conflict of interest and have it recorded"
                                     + " and managed."
                                 : "")));
-    return new PolicyChapter(
-        "access", "Who can see a case", clauses.at(), clauses.all(), List.of());
+    return clauses.chapter("access", "Who can see a case");
   }
 
   private void paper(Paper paper, ClauseCollector clauses) {

@@ -27,7 +27,7 @@ record LearningDescriber(FrameworkDisplayNames displayNames) {
                     rule,
                     "Findings",
                     "Any review or other business can record findings at any time. Each has themes, and says whether it is good practice and whether it has been found before."));
-    return new PolicyChapter(AT, "Learning", clauses.at(), clauses.all(), List.of());
+    return clauses.chapter(AT, "Learning");
   }
 
   List<Glossary.Term> themes() {

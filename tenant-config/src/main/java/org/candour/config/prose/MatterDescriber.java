@@ -9,30 +9,22 @@ import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
 
 /** Describes what makes a review type a matter. */
-record MatterDescriber(ReviewType type, MatterType matter) {
+record MatterDescriber(ReviewType type, MatterType matter, ClauseCollector clauses) {
   private static final String TOPIC = "Register";
 
-  void addTo(ClauseCollector clauses) {
+  void addStatements() {
     say(
-        clauses,
         "matter",
         matter.audit().filter(AuditRules::hasSubjects).isPresent()
             ? "This is partnership business, and is not counted as a case."
             : "This is partnership business. It is about no person and is not counted as a case.");
-    say(clauses, "reference prefix", "Its references begin with " + matter.prefix() + ".");
-    say(
-        clauses,
-        "register",
-        "It is listed under " + FrameworkDisplayNames.quoted(matter.register()) + ".");
+    say("reference prefix", "Its references begin with " + matter.prefix() + ".");
+    say("register", "It is listed under " + FrameworkDisplayNames.quoted(matter.register()) + ".");
     if (!matter.columns().isEmpty()) {
-      say(
-          clauses,
-          "columns",
-          "The list shows the latest answers to " + questions(matter.columns()) + ".");
+      say("columns", "The list shows the latest answers to " + questions(matter.columns()) + ".");
     }
     if (!matter.score().isEmpty()) {
       say(
-          clauses,
           "score",
           "Its score comes from "
               + questions(matter.score())
@@ -43,7 +35,6 @@ record MatterDescriber(ReviewType type, MatterType matter) {
         .forEach(
             step ->
                 say(
-                    clauses,
                     "next agenda",
                     FrameworkDisplayNames.quoted(step.name())
                         + " goes on the next agenda of "
@@ -53,7 +44,6 @@ record MatterDescriber(ReviewType type, MatterType matter) {
         .ifPresent(
             step ->
                 say(
-                    clauses,
                     "scrutiny audit",
                     Sentence.capitalise(step.owner().displayText())
                         + " audits a random sample of decided cases. The worksheet for each case asks "
@@ -66,16 +56,15 @@ record MatterDescriber(ReviewType type, MatterType matter) {
                         + "."));
     if (matter.scrutiny().diary()) {
       say(
-          clauses,
           "scrutiny diary",
           "It holds each scrutineer’s private diary of meetings observed and one-to-ones.");
     }
     matter
         .audit()
-        .ifPresent(audit -> new AuditDescriber(type, audit).addTo(clauses.forKey("audit")));
+        .ifPresent(
+            audit -> new AuditDescriber(type, audit, clauses.forKey("audit")).addStatements());
     if (matter.holdsMeetingActions()) {
       say(
-          clauses,
           "holds meeting actions",
           "One is opened for each group and year, to hold the actions from its meetings.");
     }
@@ -86,7 +75,7 @@ record MatterDescriber(ReviewType type, MatterType matter) {
         + (question.rule().isPresent() ? "" : " (optional)");
   }
 
-  private void say(ClauseCollector clauses, String key, String sentence) {
+  private void say(String key, String sentence) {
     clauses.forKey(key).addStatement(type.rule(), TOPIC, sentence);
   }
 

@@ -1,6 +1,5 @@
 package org.candour.config.prose;
 
-import java.util.List;
 import java.util.Optional;
 import org.candour.domain.body.Post;
 import org.candour.domain.rule.Rule;
@@ -14,8 +13,7 @@ record PostChapterBuilder(FrameworkDisplayNames displayNames) {
         .posts()
         .values()
         .forEach(post -> post(post, clauses.forKey(post.id())));
-    return new PolicyChapter(
-        "appointments", "Appointments to roles", clauses.at(), clauses.all(), List.of());
+    return clauses.chapter("appointments", "Appointments to roles");
   }
 
   private void post(Post post, ClauseCollector clauses) {

@@ -20,37 +20,26 @@ record PublicationDescriber(ReviewType type, Step step, ClauseCollector clauses)
             + FrameworkDisplayNames.quoted(rules.kind().label())
             + ".");
     if (rules.toEveryAgency()) {
-      clauses
-          .forKey("to")
-          .addStatement(
-              step.rule(),
-              TOPIC,
-              "It goes to every agency, not to the public. Each agency confirms which staff it briefed, and when.");
+      add(
+          "to",
+          "It goes to every agency, not to the public. Each agency confirms which staff it briefed, and when.");
     }
     rules
         .document()
         .ifPresent(
             id ->
-                clauses
-                    .forKey("document")
-                    .addStatement(
-                        step.rule(),
-                        TOPIC,
-                        "Only the signed-off version of " + question(id) + " can be published."));
+                add(
+                    "document",
+                    "Only the signed-off version of " + question(id) + " can be published."));
     if (!rules.withheldIf().isEmpty()) {
-      clauses
-          .forKey("without the document if")
-          .addStatement(
-              step.rule(),
-              TOPIC,
-              "The document itself is not published if the answer was "
-                  + Sentence.or(rules.withheldIf().stream().map(this::answer).toList())
-                  + ".");
+      add(
+          "without the document if",
+          "The document itself is not published if the answer was "
+              + Sentence.or(rules.withheldIf().stream().map(this::answer).toList())
+              + ".");
     }
     if (rules.namesReviewer()) {
-      clauses
-          .forKey("names the reviewer")
-          .addStatement(step.rule(), TOPIC, "The publication must name the reviewer.");
+      add("names the reviewer", "The publication must name the reviewer.");
     }
     clauses
         .forKey("stays for")
@@ -80,5 +69,9 @@ record PublicationDescriber(ReviewType type, Step step, ClauseCollector clauses)
             .map(Option::label)
             .findFirst()
             .orElse(id));
+  }
+
+  private void add(String key, String statement) {
+    clauses.forKey(key).addStatement(step.rule(), TOPIC, statement);
   }
 }

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,7 +78,9 @@ record QuestionDescriber(
 
   private RuleDescription describeQuestion(PathwayQuestion question) {
     String only =
-        question.onlyFor().isEmpty() ? "" : "; only asked with " + labels(question.onlyFor());
+        question.onlyFor().isEmpty()
+            ? ""
+            : "; only asked with " + FrameworkDisplayNames.labels(options, question.onlyFor());
     String must =
         question.mustBe().isEmpty()
             ? ""
@@ -141,14 +142,6 @@ record QuestionDescriber(
                 "; not needed if " + FrameworkDisplayNames.quoted(other.label()) + " is answered")
         .findFirst()
         .orElse("");
-  }
-
-  private String labels(Set<String> only) {
-    return Sentence.or(
-        options.stream()
-            .filter(option -> only.contains(option.id()))
-            .map(option -> FrameworkDisplayNames.quoted(option.label()))
-            .toList());
   }
 
   /** Returns a question's label with its answer type. */

@@ -81,12 +81,7 @@ record ReportChapterBuilder(
             "Headings",
             "It has these headings:",
             report.sections().stream().map(this::section).toList());
-    return new PolicyChapter(
-        "review-" + type.id() + "-outcome-report",
-        report.name(),
-        clauses.at(),
-        clauses.all(),
-        List.of());
+    return clauses.chapter("review-" + type.id() + "-outcome-report", report.name());
   }
 
   private List<String> steps(List<String> ids) {

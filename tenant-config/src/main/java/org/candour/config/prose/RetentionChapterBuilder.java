@@ -2,6 +2,8 @@ package org.candour.config.prose;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.pathway.RetentionRules.RetentionPeriod;
 import org.candour.domain.rule.Sentence;
@@ -19,49 +21,37 @@ record RetentionChapterBuilder(FrameworkDisplayNames displayNames) {
 
   PolicyChapter chapter() {
     ClauseCollector clauses = new ClauseCollector(displayNames, AT);
-    List<RetentionPeriod> cases = retention().cases();
-    cases.forEach(
-        period ->
-            addPeriod(clauses.forKey("cases"), period, "Cases", describeCases(period), "it ended"));
-    retention()
-        .withoutReview()
-        .ifPresent(
-            period ->
-                addPeriod(
-                    clauses.forKey("cases without a review"),
-                    period,
-                    "Cases without a review",
-                    "A case that was opened by mistake, or in which no review started,",
-                    "it ended"));
-    retention()
-        .meetings()
-        .ifPresent(
-            period ->
-                addPeriod(
-                    clauses.forKey("meetings"),
-                    period,
-                    "Meetings",
-                    "The record of a meeting",
-                    "the meeting"));
-    retention()
-        .people()
-        .ifPresent(
-            period ->
-                addPeriod(
-                    clauses.forKey("people"),
-                    period,
-                    "People",
-                    "Information about a person who has left",
-                    "their last day"));
-    return new PolicyChapter(AT, TITLE, clauses.at(), clauses.all(), List.of());
+    for (RetentionPeriod period : retention().cases()) {
+      addPeriod(clauses, Optional.of(period), "Cases", describeCases(period), "it ended");
+    }
+    addPeriod(
+        clauses,
+        retention().withoutReview(),
+        "Cases without a review",
+        "A case that was opened by mistake, or in which no review started,",
+        "it ended");
+    addPeriod(
+        clauses, retention().meetings(), "Meetings", "The record of a meeting", "the meeting");
+    addPeriod(
+        clauses,
+        retention().people(),
+        "People",
+        "Information about a person who has left",
+        "their last day");
+    return clauses.chapter(AT, TITLE);
   }
 
   private static void addPeriod(
-      ClauseCollector clauses, RetentionPeriod period, String topic, String subject, String from) {
-    clauses.addStatement(
-        period.rule(),
-        topic,
-        subject + " is kept for " + period.displayText() + " after " + from + THEN);
+      ClauseCollector clauses,
+      Optional<RetentionPeriod> period,
+      String topic,
+      String subject,
+      String from) {
+    if (period.isPresent()) {
+      String text =
+          subject + " is kept for " + period.get().displayText() + " after " + from + THEN;
+      clauses.forKey(topic.toLowerCase(Locale.ROOT)).addStatement(period.get().rule(), topic, text);
+    }
   }
 
   private String describeCases(RetentionPeriod period) {

@@ -58,7 +58,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
             new ConditionDescriber(displayNames, type.onlyWhen())
                 .asSentence(
                     type.isMatter() ? "This needs no case." : "This applies to every case."));
-    type.matter().ifPresent(matter -> new MatterDescriber(type, matter).addTo(clauses));
+    type.matter().ifPresent(matter -> new MatterDescriber(type, matter, clauses).addStatements());
     PeriodReportTemplate.of(type)
         .ifPresent(report -> new PeriodReportDescriber(displayNames, type, report).addTo(clauses));
     type.otherwise()
@@ -126,7 +126,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
   private PolicyChapter tests() {
     ClauseCollector clauses = new ClauseCollector(displayNames, path() + ".tests");
     type.tests().forEach(test -> test(test, clauses));
-    return new PolicyChapter(id() + "-tests", "Criteria", clauses.at(), clauses.all(), List.of());
+    return clauses.chapter(id() + "-tests", "Criteria");
   }
 
   private void test(WeightedCriterion test, ClauseCollector clauses) {
@@ -191,12 +191,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
     }
     new QuestionDescriber(displayNames, referral.questions(), List.of())
         .addTo(clauses, referral.rule());
-    return new PolicyChapter(
-        id() + "-referral",
-        type.isMatter() ? "Opening" : "Referral",
-        clauses.at(),
-        clauses.all(),
-        List.of());
+    return clauses.chapter(id() + "-referral", type.isMatter() ? "Opening" : "Referral");
   }
 
   private static RuleDescription fact(Field fact) {

@@ -3,6 +3,7 @@ package org.candour.config.prose;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.domain.body.Body;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
@@ -68,12 +69,9 @@ final class StepChapterBuilder {
     new QuestionDescriber(displayNames, step.questions(), StepGraph.outcomes(step), this::stepName)
         .addTo(clauses, rule);
     presentation();
-    return new PolicyChapter(
+    return clauses.chapter(
         type.isOfCase() ? "case-" + step.id() : "review-" + type.id() + "-" + step.id(),
-        (type.isOfCase() ? PolicyChapter.CASE_DUTY : PolicyChapter.STEP) + step.name(),
-        clauses.at(),
-        clauses.all(),
-        List.of());
+        (type.isOfCase() ? PolicyChapter.CASE_DUTY : PolicyChapter.STEP) + step.name());
   }
 
   /**
@@ -82,68 +80,59 @@ final class StepChapterBuilder {
    */
   private void specialConditions() {
     if (step.guard().newlyRequired()) {
-      clauses
-          .forKey("newly required")
-          .addStatement(
-              rule, "Order", "An older integration may go on without this step, which is flagged.");
+      add(
+          "newly required",
+          "Order",
+          "An older integration may go on without this step, which is flagged.");
     }
     if (step.guard().evenWhenClosed()) {
-      clauses
-          .forKey("even when closed")
-          .addStatement(
-              rule,
-              "When",
-              type.isOfCase()
-                  ? "This is still required after all the case's reviews have ended."
-                  : "This is still required after the review has ended.");
+      add(
+          "even when closed",
+          "When",
+          type.isOfCase()
+              ? "This is still required after all the case's reviews have ended."
+              : "This is still required after the review has ended.");
     }
     for (StepGuard.Separation apart : step.guard().separations()) {
-      clauses
-          .forKey(apart.agency() ? "other agency than" : "other person than")
-          .addStatement(
-              rule,
-              "Responsibility",
-              "This must be done by someone "
-                  + (apart.agency() ? "from a different agency to" : "other than")
-                  + apart
-                      .step()
-                      .map(
-                          id ->
-                              (type.step(id)
-                                          .filter(
-                                              earlier -> earlier.owner() instanceof Owner.OfBody)
-                                          .isPresent()
-                                      ? " those who took part in "
-                                      : " the person who completed ")
-                                  + FrameworkDisplayNames.quoted(stepName(id)))
-                      .orElse(" the person who made the referral")
-                  + ".");
+      add(
+          apart.agency() ? "other agency than" : "other person than",
+          "Responsibility",
+          "This must be done by someone "
+              + (apart.agency() ? "from a different agency to" : "other than")
+              + apart
+                  .step()
+                  .map(
+                      id ->
+                          (type.step(id)
+                                      .filter(earlier -> earlier.owner() instanceof Owner.OfBody)
+                                      .isPresent()
+                                  ? " those who took part in "
+                                  : " the person who completed ")
+                              + FrameworkDisplayNames.quoted(stepName(id)))
+                  .orElse(" the person who made the referral")
+              + ".");
     }
     if (!step.guard().answered().isEmpty()) {
-      clauses
-          .forKey("only who answered")
-          .addStatement(
-              rule,
-              "Responsibility",
-              "This only applies to those who gave this response:",
-              step.guard().answered().stream().map(this::describePrerequisite).toList());
+      add(
+          "only who answered",
+          "Responsibility",
+          "This only applies to those who gave this response:",
+          step.guard().answered().stream().map(this::describePrerequisite).toList());
     }
     step.guard().reasons().forEach(this::reason);
     Set<String> blind = type.blind().getOrDefault(step.id(), Set.of());
     if (!blind.isEmpty()) {
-      clauses
-          .forKey("blind to")
-          .addStatement(
-              rule,
-              "Responsibility",
-              "Until both are completed, the person doing this cannot see "
-                  + Sentence.or(
-                      blind.stream()
-                          .sorted()
-                          .map(this::stepName)
-                          .map(FrameworkDisplayNames::quoted)
-                          .toList())
-                  + ".");
+      add(
+          "blind to",
+          "Responsibility",
+          "Until both are completed, the person doing this cannot see "
+              + Sentence.or(
+                  blind.stream()
+                      .sorted()
+                      .map(this::stepName)
+                      .map(FrameworkDisplayNames::quoted)
+                      .toList())
+              + ".");
     }
   }
 
@@ -167,9 +156,7 @@ final class StepChapterBuilder {
           "It is completed by opening this review in the same case: ");
     }
     StepLabels labels = step.labels();
-    labels
-        .guidance()
-        .forEach(sentence -> clauses.forKey("guidance").addStatement(rule, "Guidance", sentence));
+    labels.guidance().forEach(sentence -> add("guidance", "Guidance", sentence));
     describe("task", "Shown as", labels.task(), "The task is called ");
     describe("done", "Shown as", labels.done(), "Once completed, it is called ");
     describe(
@@ -185,11 +172,7 @@ final class StepChapterBuilder {
 
   private void describe(String key, String topic, Optional<String> value, String introduction) {
     value.ifPresent(
-        text ->
-            clauses
-                .forKey(key)
-                .addStatement(
-                    rule, topic, introduction + FrameworkDisplayNames.quoted(text) + "."));
+        text -> add(key, topic, introduction + FrameworkDisplayNames.quoted(text) + "."));
   }
 
   private void reason(ReasonRequirement reasonRequirement) {
@@ -227,46 +210,23 @@ final class StepChapterBuilder {
   private void owner() {
     String owner = step.owner().displayText();
     if (step instanceof Step.Obligation duty) {
-      clauses.forKey("who").addStatement(rule, "Responsibility", duty(owner));
+      add("who", "Responsibility", duty(owner));
       if (duty.byReferral()) {
-        clauses
-            .forKey("done by referral")
-            .addStatement(rule, "When", "Making the referral completes this step.");
+        add("done by referral", "When", "Making the referral completes this step.");
       }
       duty.metByMeetingOf()
           .flatMap(displayNames.framework()::body)
-          .ifPresent(
-              body ->
-                  clauses
-                      .forKey("met by")
-                      .addStatement(
-                          rule,
-                          "When",
-                          "A meeting of the "
-                              + body.name()
-                              + " with the case on its agenda completes this task."));
+          .map(Body::name)
+          .map("A meeting of the %s with the case on its agenda completes this task."::formatted)
+          .ifPresent(text -> add("met by", "When", text));
       duty.completedBy(MeetingTask.Kind.BOOKING)
-          .ifPresent(
-              decision ->
-                  clauses
-                      .forKey("done by booking")
-                      .addStatement(
-                          rule,
-                          "When",
-                          "Booking the meeting for "
-                              + stepName(decision)
-                              + " completes this task."));
+          .map(this::stepName)
+          .map("Booking the meeting for %s completes this task."::formatted)
+          .ifPresent(text -> add("done by booking", "When", text));
       duty.completedBy(MeetingTask.Kind.PAPERS)
-          .ifPresent(
-              decision ->
-                  clauses
-                      .forKey("done by sending papers")
-                      .addStatement(
-                          rule,
-                          "When",
-                          "Sending the pack of the meeting for "
-                              + stepName(decision)
-                              + " completes this task."));
+          .map(this::stepName)
+          .map("Sending the pack of the meeting for %s completes this task."::formatted)
+          .ifPresent(text -> add("done by sending papers", "When", text));
       describe(
           "done by confirming minutes",
           "When",
@@ -288,14 +248,12 @@ final class StepChapterBuilder {
           .replacedBy()
           .ifPresent(
               replacement ->
-                  clauses
-                      .forKey("replaced by")
-                      .addStatement(
-                          rule,
-                          "When",
-                          "It is not a task, and nothing waits for it. It is replaced by "
-                              + replacement.keyword()
-                              + "."));
+                  add(
+                      "replaced by",
+                      "When",
+                      "It is not a task, and nothing waits for it. It is replaced by "
+                          + replacement.keyword()
+                          + "."));
       describe(
           "requests",
           "When",
@@ -304,37 +262,25 @@ final class StepChapterBuilder {
       duty.appoints()
           .ifPresent(
               post ->
-                  clauses
-                      .forKey("appoints")
-                      .addStatement(
-                          rule,
-                          "When",
-                          "It is completed by appointing a candidate as "
-                              + displayNames.register().postName(post)
-                              + ", for this review only. Its yes or no questions are asked about each candidate."));
+                  add(
+                      "appoints",
+                      "When",
+                      "It is completed by appointing a candidate as "
+                          + displayNames.register().postName(post)
+                          + ", for this review only. Its yes or no questions are asked about each candidate."));
       if (!duty.recipients().isEmpty()) {
-        clauses
-            .forKey("tells")
-            .addStatement(
-                rule,
-                "Notifications",
-                "This notifies " + Sentence.and(duty.recipientNames()) + ".");
+        add("tells", "Notifications", "This notifies " + Sentence.and(duty.recipientNames()) + ".");
       }
       type.mails(step.id())
           .notice()
           .ifPresent(
               message ->
-                  clauses
-                      .forKey("notice says")
-                      .addStatement(
-                          rule,
-                          "Notifications",
-                          "The email says: " + FrameworkDisplayNames.quoted(message) + "."));
+                  add(
+                      "notice says",
+                      "Notifications",
+                      "The email says: " + FrameworkDisplayNames.quoted(message) + "."));
     } else if (step instanceof Step.Decision decision) {
-      clauses
-          .forKey("who")
-          .addStatement(
-              rule, "Responsibility", "This is decided by " + owner + business(decision) + ".");
+      add("who", "Responsibility", "This is decided by " + owner + business(decision) + ".");
       if (decision.businessWhen().isPresent()) {
         clauses
             .forKey("business when")
@@ -348,31 +294,24 @@ final class StepChapterBuilder {
                     .after("It only counts as that type of business where"));
       }
       if (decision.recommends()) {
-        clauses
-            .forKey("recommends")
-            .addStatement(
-                rule, "Responsibility", "This is a recommendation to the next decision maker.");
+        add("recommends", "Responsibility", "This is a recommendation to the next decision maker.");
       }
     } else if (step instanceof Step.Endorsement endorsement) {
-      clauses
-          .forKey("who")
-          .addStatement(
-              rule,
-              "Responsibility",
-              Sentence.capitalise(owner)
-                  + " must respond to "
-                  + FrameworkDisplayNames.quoted(stepName(endorsement.of()))
-                  + ". Responsibility for the decision stays with those who made it.");
+      add(
+          "who",
+          "Responsibility",
+          Sentence.capitalise(owner)
+              + " must respond to "
+              + FrameworkDisplayNames.quoted(stepName(endorsement.of()))
+              + ". Responsibility for the decision stays with those who made it.");
     } else {
       throw new IllegalStateException("nothing is said of " + step.getClass());
     }
     if (step.withoutMeeting()) {
-      clauses
-          .forKey("without a meeting")
-          .addStatement(
-              rule,
-              "Responsibility",
-              "No meeting is needed. Each member is asked to respond, and the group’s quorum and way of deciding apply to those who do.");
+      add(
+          "without a meeting",
+          "Responsibility",
+          "No meeting is needed. Each member is asked to respond, and the group’s quorum and way of deciding apply to those who do.");
     }
   }
 
@@ -400,51 +339,40 @@ final class StepChapterBuilder {
   private void after() {
     List<StepGuard.After> ways = step.guard().after();
     if (step instanceof Step.Endorsement) {
-      clauses
-          .forKey("after")
-          .addStatement(
-              rule,
-              "Order",
-              "This can start once that decision is made. If the decision is withdrawn, it"
-                  + " is no longer needed.");
+      add(
+          "after",
+          "Order",
+          "This can start once that decision is made. If the decision is withdrawn, it"
+              + " is no longer needed.");
     } else if (step.guard().prerequisites().findAny().isEmpty()) {
-      clauses
-          .forKey("after")
-          .addStatement(
-              rule,
-              "Order",
-              type.isOfCase()
-                  ? "This can start as soon as the case is referred, whichever review follows."
-                  : "This can start as soon as the review starts.");
+      add(
+          "after",
+          "Order",
+          type.isOfCase()
+              ? "This can start as soon as the case is referred, whichever review follows."
+              : "This can start as soon as the review starts.");
     }
     if (!ways.isEmpty()) {
       addPrerequisites(ways);
     }
     if (!step.guard().either().isEmpty()) {
-      clauses
-          .forKey("after one of")
-          .addStatement(
-              rule,
-              "Order",
-              "This can start after any one of these, and is no longer needed if none of"
-                  + " them can happen:",
-              step.guard().either().stream().map(this::describePrerequisite).toList());
+      add(
+          "after one of",
+          "Order",
+          "This can start after any one of these, and is no longer needed if none of"
+              + " them can happen:",
+          step.guard().either().stream().map(this::describePrerequisite).toList());
     }
   }
 
   private void addPrerequisites(List<StepGuard.After> ways) {
-    clauses
-        .forKey("after")
-        .addStatement(
-            rule,
-            "Order",
-            Plural.choose(
-                ways.size(), "This can start after:", "This can start after all of these:"),
-            ways.stream().map(this::describePrerequisite).toList());
+    add(
+        "after",
+        "Order",
+        Plural.choose(ways.size(), "This can start after:", "This can start after all of these:"),
+        ways.stream().map(this::describePrerequisite).toList());
     if (ways.stream().anyMatch(way -> !way.outcomes().isEmpty())) {
-      clauses
-          .forKey("after")
-          .addStatement(rule, "Order", "It is not needed if the outcome is different.");
+      add("after", "Order", "It is not needed if the outcome is different.");
     }
   }
 
@@ -458,10 +386,14 @@ final class StepChapterBuilder {
 
   private String outcomes(StepGuard.After way) {
     List<Option> all = type.step(way.step()).map(StepGraph::outcomes).orElse(List.of());
-    return Sentence.or(
-        all.stream()
-            .filter(option -> way.outcomes().contains(option.id()))
-            .map(option -> FrameworkDisplayNames.quoted(option.label()))
-            .toList());
+    return FrameworkDisplayNames.labels(all, way.outcomes());
+  }
+
+  private void add(String key, String topic, String statement) {
+    add(key, topic, statement, List.of());
+  }
+
+  private void add(String key, String topic, String statement, List<RuleDescription> parts) {
+    clauses.forKey(key).addStatement(rule, topic, statement, parts);
   }
 }

@@ -3,6 +3,7 @@ package org.candour.config.prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.form.Option;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.EscalationPath;
@@ -21,78 +22,56 @@ record StepOutcomeDescriber(
 
   void addStatements() {
     if (step instanceof Step.Obligation duty && duty.agreedFirst()) {
-      clauses
-          .forKey("a manager agrees first")
-          .addStatement(
-              step.rule(),
-              OUTCOMES,
-              "Before it is sent, it must be approved by a manager in the agency who did"
-                  + " not write it.");
+      add(
+          "a manager agrees first",
+          OUTCOMES,
+          "Before it is sent, it must be approved by a manager in the agency who did"
+              + " not write it.");
     }
     if (step instanceof Step.Decision decision) {
       decision(decision);
     } else if (step instanceof Step.Endorsement endorsement) {
-      clauses
-          .forKey("outcomes")
-          .addStatement(
-              step.rule(),
-              OUTCOMES,
-              "The possible responses are:",
-              endorsement.outcomes().stream()
-                  .map(endorsementOutcome -> outcome(endorsement, endorsementOutcome))
-                  .toList());
+      add(
+          "outcomes",
+          OUTCOMES,
+          "The possible responses are:",
+          endorsement.outcomes().stream()
+              .map(endorsementOutcome -> outcome(endorsement, endorsementOutcome))
+              .toList());
       silence(endorsement);
     } else if (!StepGraph.outcomes(step).isEmpty()) {
-      clauses
-          .forKey("answers")
-          .addStatement(
-              step.rule(),
-              OUTCOMES,
-              "One of these responses is required:",
-              StepGraph.outcomes(step).stream()
-                  .map(option -> RuleDescription.of(option.label()))
-                  .toList());
+      add(
+          "answers",
+          OUTCOMES,
+          "One of these responses is required:",
+          StepGraph.outcomes(step).stream()
+              .map(option -> RuleDescription.of(option.label()))
+              .toList());
       involves((Step.Obligation) step);
     }
   }
 
   private void involves(Step.Obligation duty) {
-    List<String> involving =
-        duty.answers().stream()
-            .filter(option -> duty.involving().contains(option.id()))
-            .map(option -> FrameworkDisplayNames.quoted(option.label()))
-            .toList();
+    String involving = FrameworkDisplayNames.labels(duty.answers(), duty.involving());
     if (!involving.isEmpty()) {
-      clauses
-          .forKey("involves")
-          .addStatement(
-              step.rule(),
-              OUTCOMES,
-              "An agency that responds "
-                  + Sentence.or(involving)
-                  + " is then treated as involved in the case.");
+      add(
+          "involves",
+          OUTCOMES,
+          "An agency that responds " + involving + " is then treated as involved in the case.");
     }
   }
 
   private void silence(Step.Endorsement endorsement) {
     switch (endorsement.silence()) {
       case WAITS ->
-          clauses
-              .forKey("silence means")
-              .addStatement(
-                  step.rule(),
-                  "No response",
-                  "The review waits for a response, with no time limit.");
+          add(
+              "silence means",
+              "No response",
+              "The review waits for a response, with no time limit.");
       case AGREES ->
-          clauses
-              .forKey("silence means")
-              .addStatement(
-                  step.rule(), "No response", "No response by the deadline counts as agreement.");
+          add("silence means", "No response", "No response by the deadline counts as agreement.");
       case REFUSES ->
-          clauses
-              .forKey("silence means")
-              .addStatement(
-                  step.rule(), "No response", "No response by the deadline counts as a refusal.");
+          add("silence means", "No response", "No response by the deadline counts as a refusal.");
       case NOT_SET ->
           clauses
               .forKey("silence means")
@@ -106,14 +85,12 @@ record StepOutcomeDescriber(
         .returns()
         .ifPresent(
             times ->
-                clauses
-                    .forKey("returns")
-                    .addStatement(
-                        step.rule(),
-                        OUTCOMES,
-                        "The decision can be sent back "
-                            + Plural.choose(times, "once", times + " times")
-                            + ". After that, a different response must be given."));
+                add(
+                    "returns",
+                    OUTCOMES,
+                    "The decision can be sent back "
+                        + Plural.choose(times, "once", times + " times")
+                        + ". After that, a different response must be given."));
   }
 
   private RuleDescription outcome(Step.Endorsement endorsement, EndorsementOutcome outcome) {
@@ -150,13 +127,9 @@ record StepOutcomeDescriber(
   }
 
   private String ruledOut(Step.Endorsement endorsement, EndorsementOutcome outcome) {
-    List<String> options =
-        type.step(endorsement.of()).stream()
-            .flatMap(decision -> StepGraph.outcomes(decision).stream())
-            .filter(option -> outcome.rulesOut().contains(option.id()))
-            .map(option -> FrameworkDisplayNames.quoted(option.label()))
-            .toList();
-    return options.isEmpty() ? "" : "; the new decision cannot be " + Sentence.or(options);
+    List<Option> all = type.step(endorsement.of()).map(StepGraph::outcomes).orElse(List.of());
+    String options = FrameworkDisplayNames.labels(all, outcome.rulesOut());
+    return options.isEmpty() ? "" : "; the new decision cannot be " + options;
   }
 
   /** Describes the steps that an outcome reopens and whether it closes the review. */
@@ -192,7 +165,7 @@ record StepOutcomeDescriber(
       }
     }
     if (!plain.isEmpty()) {
-      clauses.forKey("options").addStatement(step.rule(), OUTCOMES, "The options are:", plain);
+      add("options", OUTCOMES, "The options are:", plain);
     }
     disagreement(decision);
   }
@@ -227,5 +200,13 @@ record StepOutcomeDescriber(
                 + ". "
                 + EscalationChapterBuilder.introduction(escalationPath),
             EscalationChapterBuilder.levels(displayNames, escalationPath));
+  }
+
+  private void add(String key, String topic, String statement) {
+    add(key, topic, statement, List.of());
+  }
+
+  private void add(String key, String topic, String statement, List<RuleDescription> parts) {
+    clauses.forKey(key).addStatement(step.rule(), topic, statement, parts);
   }
 }

@@ -47,7 +47,7 @@ final class UnattachedRulesChapterBuilder {
       FrameworkDisplayNames displayNames, String id, String title, List<Rule> rules) {
     ClauseCollector clauses = new ClauseCollector(displayNames, PATH, additionalRules -> false);
     rules.forEach(rule -> clauses.addStatement(rule, "", displayText(rule)));
-    return new PolicyChapter(id, title, clauses.at(), clauses.all(), List.of());
+    return clauses.chapter(id, title);
   }
 
   private static String displayText(Rule rule) {

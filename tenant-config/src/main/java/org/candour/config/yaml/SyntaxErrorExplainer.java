@@ -15,7 +15,7 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
  * Turns a YAML parser exception into a likely cause. The parser reports only where it stopped, not
  * what the author did wrong.
  */
-final class SyntaxErrorExplainer {
+record SyntaxErrorExplainer(LineIndex lines, ErrorCollector errors) {
   private static final Pattern KEY = Pattern.compile("^ *(?:- +)*([^:]+):(?: .*)?$");
   private static final Pattern NO_BLANK = Pattern.compile("^ *(?:- +)*([\\p{Alnum} -]+):\\S.*$");
 
@@ -23,14 +23,6 @@ final class SyntaxErrorExplainer {
 
   /** The shortest line that a mail client could have wrapped. */
   private static final int MIN_WRAP_WIDTH = 60;
-
-  private final LineIndex lines;
-  private final ErrorCollector errors;
-
-  SyntaxErrorExplainer(LineIndex lines, ErrorCollector errors) {
-    this.lines = lines;
-    this.errors = errors;
-  }
 
   /** Reports why the text cannot be parsed. */
   void explain(MarkedYamlEngineException exception) {

@@ -253,4 +253,13 @@ public final class YamlSection {
     return node instanceof YamlNode.Items list
         && list.items().stream().anyMatch(item -> hasAnywhere(item, sought));
   }
+
+  public List<String> strings(String key) {
+    return texts(key).stream().map(YamlNode.Text::text).toList();
+  }
+
+  /** Reads each item of a list as a section. */
+  public <T> List<T> sections(String key, Function<YamlSection, T> reader) {
+    return items(key).stream().map(node -> read(node, errors, reader)).toList();
+  }
 }
