@@ -52,7 +52,7 @@ public final class Bootstrap implements AutoCloseable {
     ahead.putAll(WebhookSettings.applicationProperties(settings));
     ahead.putAll(OutboxRetentionSettings.applicationProperties(settings));
     settings.find(SIGN_IN_SECRET).ifPresent(secret -> ahead.put(SIGN_IN_SECRET, secret));
-    Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
+    Path folder = installation.home(settings);
     new DiskSpace(folder).requireFreeSpace();
     DataDirectory home = DataDirectory.acquire(folder);
     try {

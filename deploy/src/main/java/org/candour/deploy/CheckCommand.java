@@ -69,13 +69,7 @@ final class CheckCommand {
       settingFaults.add(CheckResult.warning(name + " is not a setting. Correct or remove it."));
     }
     this.settings = new LauncherSettings(new Properties(), values);
-    this.home =
-        settings
-            .find("candour.home")
-            .map(Path::of)
-            .orElse(installation.defaultHome())
-            .toAbsolutePath()
-            .normalize();
+    this.home = installation.home(settings).toAbsolutePath().normalize();
   }
 
   static int run(List<String> arguments, LauncherSettings settings) {

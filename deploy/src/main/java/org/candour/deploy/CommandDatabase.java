@@ -15,6 +15,8 @@ import org.candour.deploy.settings.StartupException;
  * release's schema stays unchanged.
  */
 record CommandDatabase(LauncherSettings settings, Installation installation) {
+  static final String OWNER = "candour.db.owner.";
+  static final String RUNTIME = "candour.db.";
   private static final String URL = "candour.db.url";
 
   /** Work on the database, which returns the command's exit code. */
@@ -25,7 +27,7 @@ record CommandDatabase(LauncherSettings settings, Installation installation) {
   }
 
   Path home() {
-    return settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
+    return installation.home(settings);
   }
 
   boolean isExternal() {
@@ -76,12 +78,7 @@ record CommandDatabase(LauncherSettings settings, Installation installation) {
   /** Runs a task as the schema's owner. An embedded database must not be in use. */
   int write(Task task) throws StartupException, ApplicationToolException, IOException {
     if (isExternal()) {
-      return task.run(
-          new DatabaseLogin(
-              settings.require(URL, URL),
-              settings.require("candour.db.owner.user", URL),
-              settings.require("candour.db.owner.password", URL)),
-          home());
+      return task.run(login(OWNER), home());
     }
     return writeAlone(task);
   }
@@ -95,6 +92,33 @@ record CommandDatabase(LauncherSettings settings, Installation installation) {
       try (EmbeddedDatabase database = EmbeddedDatabase.start(installation.database(), home)) {
         return task.run(database.owner(), home.folder());
       }
+    }
+  }
+
+  /** Returns the external database's {@link #OWNER} or {@link #RUNTIME} login. */
+  DatabaseLogin login(String account) throws StartupException {
+    return new DatabaseLogin(
+        settings.require(URL, URL),
+        settings.require(account + "user", URL),
+        settings.require(account + "password", URL));
+  }
+
+  /** Runs a task as the runtime user. The embedded database is started and migrated for it. */
+  int asRuntime(Task task) throws StartupException, ApplicationToolException, IOException {
+    if (isExternal()) {
+      return task.run(login(RUNTIME), home());
+    }
+    requireDirectory();
+    try (DataDirectory home = DataDirectory.acquire(home());
+        MigratedDatabase storage = MigratedDatabase.open(settings, installation, home)) {
+      return task.run(storage.runtime(), home.folder());
+    }
+  }
+
+  void requireDirectory() throws StartupException {
+    if (!Files.isDirectory(home())) {
+      throw new StartupException(
+          "No data directory at " + home() + ". Set candour.home, or candour.db.url.");
     }
   }
 }

@@ -3,6 +3,7 @@ package org.candour.deploy;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 
 /**
@@ -78,5 +79,10 @@ public record Installation(Path folder) {
    */
   Path defaultHome() {
     return folder.resolveSibling(".home");
+  }
+
+  /** Returns the data directory: the one in the settings, or else the default. */
+  Path home(LauncherSettings settings) {
+    return settings.find("candour.home").map(Path::of).orElse(defaultHome());
   }
 }

@@ -17,16 +17,8 @@ enum LogFormat {
   }
 
   static LogFormat fromSettings(LauncherSettings settings) throws StartupException {
-    return switch (settings.find(SETTING).orElse("text")) {
-      case "text" -> TEXT;
-      case "json" -> JSON;
-      default ->
-          throw new StartupException(
-              SETTING
-                  + " must be text or json. It is \""
-                  + settings.find(SETTING).orElse("")
-                  + "\".");
-    };
+    String format = settings.matching(SETTING, "text|json", "text or json").orElse("text");
+    return format.equals("json") ? JSON : TEXT;
   }
 
   /** Returns the class name of the log formatter. */

@@ -8,10 +8,7 @@ record LogSettings(LogFormat format, boolean toStandardOutput) {
   private static final String OUTPUT = "candour.log.output";
 
   static LogSettings fromSettings(LauncherSettings settings) throws StartupException {
-    String output = settings.find(OUTPUT).orElse("file");
-    if (!output.equals("file") && !output.equals("stdout")) {
-      throw new StartupException(OUTPUT + " must be file or stdout. It is \"" + output + "\".");
-    }
+    String output = settings.matching(OUTPUT, "file|stdout", "file or stdout").orElse("file");
     return new LogSettings(LogFormat.fromSettings(settings), output.equals("stdout"));
   }
 }

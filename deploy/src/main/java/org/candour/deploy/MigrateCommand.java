@@ -16,7 +16,7 @@ final class MigrateCommand {
   static int run(LauncherSettings settings) {
     try {
       Installation installation = Installation.ofThisJar();
-      Path home = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
+      Path home = installation.home(settings);
       if (settings.find("candour.db.url").isEmpty()) {
         throw new StartupException(
             "Set candour.db.url. The embedded database is migrated when the service starts.");

@@ -13,16 +13,8 @@ import org.candour.deploy.settings.StartupException;
  * The service's database with its schema migrated: the external one named by {@code
  * candour.db.url}, or otherwise an embedded one that starts and stops with the service.
  */
-final class MigratedDatabase implements AutoCloseable {
-  private final DatabaseLogin owner;
-  private final DatabaseLogin runtime;
-  private final Runnable stop;
-
-  private MigratedDatabase(DatabaseLogin owner, DatabaseLogin runtime, Runnable stop) {
-    this.owner = owner;
-    this.runtime = runtime;
-    this.stop = stop;
-  }
+record MigratedDatabase(DatabaseLogin owner, DatabaseLogin runtime, Runnable stop)
+    implements AutoCloseable {
 
   static MigratedDatabase open(
       LauncherSettings settings, Installation installation, DataDirectory home)
@@ -44,7 +36,8 @@ final class MigratedDatabase implements AutoCloseable {
         || settings.find("candour.db.owner.password").isPresent()) {
       return open(settings, installation, home);
     }
-    DatabaseLogin login = login(settings, "candour.db.user", "candour.db.password");
+    DatabaseLogin login =
+        new CommandDatabase(settings, installation).login(CommandDatabase.RUNTIME);
     String url =
         SchemaMigrationLauncher.requireMigrated(
             installation, login, FileSettings.keyPath(settings, home.folder()));
@@ -58,14 +51,6 @@ final class MigratedDatabase implements AutoCloseable {
         "candour.jdbc.url", runtime.url(),
         "candour.jdbc.user", runtime.user(),
         "candour.jdbc.password", runtime.password());
-  }
-
-  /**
-   * Returns the schema owner's login, for operations on a whole partnership. The running service
-   * never uses it.
-   */
-  DatabaseLogin owner() {
-    return owner;
   }
 
   @Override
@@ -92,8 +77,9 @@ final class MigratedDatabase implements AutoCloseable {
   static MigratedDatabase migrateExternal(
       LauncherSettings settings, Installation installation, Path home) throws StartupException {
     PreUpgradeBackup before = PreUpgradeBackup.fromSettings(settings, home);
-    DatabaseLogin runtime = login(settings, "candour.db.user", "candour.db.password");
-    DatabaseLogin owner = login(settings, "candour.db.owner.user", "candour.db.owner.password");
+    CommandDatabase database = new CommandDatabase(settings, installation);
+    DatabaseLogin runtime = database.login(CommandDatabase.RUNTIME);
+    DatabaseLogin owner = database.login(CommandDatabase.OWNER);
     return new MigratedDatabase(owner, migrate(installation, owner, runtime, before), () -> {});
   }
 
@@ -105,12 +91,5 @@ final class MigratedDatabase implements AutoCloseable {
       throws StartupException {
     String url = SchemaMigrationLauncher.migrate(installation, owner, runtime, before);
     return new DatabaseLogin(url, runtime.user(), runtime.password());
-  }
-
-  private static DatabaseLogin login(LauncherSettings settings, String user, String password)
-      throws StartupException {
-    String url = "candour.db.url";
-    return new DatabaseLogin(
-        settings.require(url, url), settings.require(user, url), settings.require(password, url));
   }
 }

@@ -1,7 +1,6 @@
 package org.candour.deploy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,19 +20,11 @@ import org.candour.deploy.settings.StartupException;
  * <p>They are available only on the command line, to those who already have database access, so
  * that a signed-in operator has no route to case data.
  */
-final class PartnershipTransferCommand {
+record PartnershipTransferCommand(LauncherSettings settings, Installation installation) {
   static final String EXPORT = "export";
   static final String IMPORT = "import";
 
   private static final int EXIT_FAILURE = 2;
-
-  private final LauncherSettings settings;
-  private final Installation installation;
-
-  private PartnershipTransferCommand(LauncherSettings settings, Installation installation) {
-    this.settings = settings;
-    this.installation = installation;
-  }
 
   /** Returns whether the first argument is {@code export} or {@code import}. */
   static boolean isRequested(String... arguments) {
@@ -60,23 +51,15 @@ final class PartnershipTransferCommand {
 
   private int run(List<String> arguments, boolean exports)
       throws StartupException, ApplicationToolException, IOException {
-    Path folder = settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
-    if (exports && settings.find("candour.db.url").isPresent()) {
+    CommandDatabase database = new CommandDatabase(settings, installation);
+    if (exports && database.isExternal()) {
       // no migration: the service may be running, possibly on another release
-      String url = "candour.db.url";
-      return call(
-          arguments,
-          new DatabaseLogin(
-              settings.require(url, url),
-              settings.require("candour.db.owner.user", url),
-              settings.require("candour.db.owner.password", url)),
-          folder);
+      return database.write((owner, home) -> call(arguments, owner, home));
     }
-    if (exports && !Files.isDirectory(folder)) {
-      throw new StartupException(
-          "No data directory at " + folder + ". Set candour.home, or candour.db.url.");
+    if (exports) {
+      database.requireDirectory();
     }
-    try (DataDirectory home = DataDirectory.acquire(folder);
+    try (DataDirectory home = DataDirectory.acquire(database.home());
         MigratedDatabase storage = MigratedDatabase.open(settings, installation, home)) {
       FileSettings.fromSettings(
           settings, home); // imported files are encrypted with this installation's key

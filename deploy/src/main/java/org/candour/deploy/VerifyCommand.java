@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.settings.BackupSettings;
-import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 
@@ -19,17 +18,9 @@ import org.candour.deploy.settings.StartupException;
  * <p>An external database is read as the runtime user, even while the service runs. The embedded
  * database is started for the check, so the service must not be running on the same data directory.
  */
-final class VerifyCommand {
+record VerifyCommand(LauncherSettings settings, Installation installation) {
   static final String COMMAND = "verify";
   private static final int EXIT_NOT_CHECKED = 2;
-
-  private final LauncherSettings settings;
-  private final Installation installation;
-
-  private VerifyCommand(LauncherSettings settings, Installation installation) {
-    this.settings = settings;
-    this.installation = installation;
-  }
 
   /** Runs the check, printing progress, and returns the exit code. */
   static int run(List<String> arguments, LauncherSettings settings) {
@@ -40,7 +31,8 @@ final class VerifyCommand {
       }
       return arguments.stream().anyMatch(VerifyCommand::isFile)
           ? check.verifyFiles(arguments)
-          : check.verifyPartnerships(arguments);
+          : new CommandDatabase(settings, check.installation)
+              .asRuntime((login, home) -> check.read(arguments, home, login));
     } catch (StartupException e) {
       System.err.println("The audit trail was not verified. " + e.getMessage());
     } catch (ApplicationToolException | IOException e) {
@@ -59,49 +51,15 @@ final class VerifyCommand {
     return cannotBePartnership && Files.isDirectory(Path.of(argument));
   }
 
-  private Path home() {
-    return settings.find("candour.home").map(Path::of).orElse(installation.defaultHome());
-  }
-
   private int verifyBackup(Path backup)
       throws StartupException, ApplicationToolException, IOException {
-    Map<String, String> storage = BackupSettings.storage(settings, home());
+    Map<String, String> storage = BackupSettings.storage(settings, installation.home(settings));
     return ApplicationBridge.call(installation, tools -> tools.verifyBackup(backup, storage));
   }
 
   private int verifyFiles(List<String> arguments)
       throws StartupException, ApplicationToolException, IOException {
     return ApplicationBridge.call(installation, tools -> tools.verifyFiles(arguments));
-  }
-
-  private int verifyPartnerships(List<String> wanted)
-      throws StartupException, ApplicationToolException, IOException {
-    Path folder = home();
-    if (settings.find("candour.db.url").isPresent()) {
-      String url = "candour.db.url";
-      return read(
-          wanted,
-          folder,
-          new DatabaseLogin(
-              settings.require(url, url),
-              settings.require("candour.db.user", url),
-              settings.require("candour.db.password", url)));
-    }
-    if (!Files.isDirectory(folder)) {
-      throw new StartupException(
-          "No data directory at " + folder + ". Set candour.home, or candour.db.url.");
-    }
-    try (DataDirectory home = DataDirectory.acquire(folder);
-        MigratedDatabase storage = MigratedDatabase.open(settings, installation, home)) {
-      Map<String, String> access = storage.applicationProperties();
-      return read(
-          wanted,
-          home.folder(),
-          new DatabaseLogin(
-              String.valueOf(access.get("candour.jdbc.url")),
-              String.valueOf(access.get("candour.jdbc.user")),
-              String.valueOf(access.get("candour.jdbc.password"))));
-    }
   }
 
   private int read(List<String> wanted, Path home, DatabaseLogin login)

@@ -31,8 +31,7 @@ public record RecoveryTool(RecoveryService recovery, String publicUrl, PrintStre
 
   /** Runs the command and returns its exit code. */
   public int run(List<String> arguments) {
-    Optional<PartnershipId> named =
-        arguments.stream().findFirst().flatMap(RecoveryTool::partnership);
+    Optional<PartnershipId> named = arguments.stream().findFirst().flatMap(PartnershipId::parse);
     if (named.isEmpty()) {
       return usage();
     }
@@ -60,14 +59,6 @@ public record RecoveryTool(RecoveryService recovery, String publicUrl, PrintStre
           roster -> out.println("The account is confirmed and has access."));
     }
     return usage();
-  }
-
-  private static Optional<PartnershipId> partnership(String id) {
-    try {
-      return Optional.of(new PartnershipId(id));
-    } catch (IllegalArgumentException invalid) {
-      return Optional.empty();
-    }
   }
 
   private int usage() {

@@ -3,9 +3,9 @@ package org.candour.deploy.database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import org.candour.deploy.settings.SecretFiles;
 import org.candour.deploy.settings.StartupException;
 
 /**
@@ -38,10 +38,7 @@ record EmbeddedDatabaseAccounts(String ownerPassword, String runtimePassword) {
   /** Writes the SQL to a file readable only by the service's operating system user. */
   Path writeTo(Path file) throws StartupException {
     try {
-      Files.deleteIfExists(file);
-      Files.createFile(
-          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      return Files.writeString(file, statements());
+      return SecretFiles.write(file, statements());
     } catch (IOException e) {
       throw new StartupException("The file " + file + " cannot be written: " + e.getMessage(), e);
     }

@@ -46,10 +46,7 @@ record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
       LocalDate day = workingDays(Integer.parseInt(relative.group(1)));
       return relative.group(2) == null
           ? day.toString()
-          : day.atTime(LocalTime.parse(relative.group(2)))
-              .atZone(LondonTime.LONDON)
-              .toInstant()
-              .toString();
+          : LondonTime.at(day, LocalTime.parse(relative.group(2))).toString();
     }
     if (PERIOD.matcher(text).matches()) {
       return today.minus(Period.parse(text)).toString();

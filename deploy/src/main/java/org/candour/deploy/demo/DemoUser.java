@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.candour.deploy.admin.InitialAppointment;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -88,56 +87,26 @@ record DemoUser(
     String name = personNode.path("name").asText();
     String agency = personNode.path("agency").asText();
     String listedAs = personNode.path("listed as").asText();
-    Stream<InitialAppointment> held =
-        Stream.of(
-                texts(personNode, "posts")
-                    .map(post -> InitialAppointment.ofPost(person, name, agency, post)),
-                texts(personNode, "seats").map(s -> seat(person, name, agency, "seat", s)),
-                texts(personNode, "deputises for")
-                    .map(s -> seat(person, name, agency, "deputy", s)))
-            .flatMap(s -> s)
-            .map(h -> withDeclarations(h, personNode.path("declares")));
     if (agency.isEmpty()) {
       return new DemoUser(partnership, person, name, List.of(), listedAs);
     }
-    List<InitialAppointment> roles = held.toList();
+    Map<String, Value> declared = new HashMap<>();
+    personNode
+        .path("declares")
+        .forEachEntry((id, answer) -> declared.put(id, new Value.YesNo(answer.asBoolean())));
+    List<InitialAppointment> roles = new ArrayList<>();
+    for (String kind : List.of("post", "seat", "deputy")) {
+      for (JsonNode held : personNode.path(kind.equals("deputy") ? "deputises for" : kind + "s")) {
+        String[] path = held.asText().split("/", 2); // a post, or body/seat
+        Optional<String> body = path.length == 2 ? Optional.of(path[0]) : Optional.empty();
+        Optional<String> holding = Optional.of(path[path.length - 1]);
+        roles.add(new InitialAppointment(person, name, agency, kind, body, holding, declared));
+      }
+    }
     InitialAppointment contact =
         new InitialAppointment(
             person, name, agency, "agency", Optional.empty(), Optional.empty(), Map.of());
     return new DemoUser(
         partnership, person, name, roles.isEmpty() ? List.of(contact) : roles, listedAs);
-  }
-
-  private static InitialAppointment seat(
-      PersonId person, String name, String agency, String kind, String bodyAndSeat) {
-    int slash = bodyAndSeat.indexOf('/');
-    return new InitialAppointment(
-        person,
-        name,
-        agency,
-        kind,
-        Optional.of(bodyAndSeat.substring(0, slash)),
-        Optional.of(bodyAndSeat.substring(slash + 1)),
-        Map.of());
-  }
-
-  /** Returns a copy of the appointment with the person's yes/no declarations. */
-  private static InitialAppointment withDeclarations(InitialAppointment holder, JsonNode declares) {
-    Map<String, Value> declared = new HashMap<>();
-    declares
-        .properties()
-        .forEach(e -> declared.put(e.getKey(), new Value.YesNo(e.getValue().asBoolean())));
-    return new InitialAppointment(
-        holder.person(),
-        holder.name(),
-        holder.agency(),
-        holder.kind(),
-        holder.body(),
-        holder.holding(),
-        declared);
-  }
-
-  private static Stream<String> texts(JsonNode personNode, String name) {
-    return StreamSupport.stream(personNode.path(name).spliterator(), false).map(JsonNode::asText);
   }
 }

@@ -7,32 +7,18 @@ import java.time.Duration;
 import java.time.Instant;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.common.cdi.SingletonBean;
-import org.candour.deploy.jobs.Job;
+import org.candour.deploy.jobs.PeriodicJob;
 import org.candour.persistence.backup.BucketMark;
 
 /** Renews the {@link BucketMark}, from which a restore knows that the bucket is in use. */
 @SingletonBean
-public class BucketMarkJob implements Job {
+public class BucketMarkJob extends PeriodicJob {
   private final FileStorageConfig storage;
 
   @Inject
   public BucketMarkJob(FileStorageConfig storage) {
+    super("bucket-mark", BucketMark.RENEWAL, Duration.ZERO);
     this.storage = storage;
-  }
-
-  @Override
-  public String name() {
-    return "bucket-mark";
-  }
-
-  @Override
-  public Duration interval() {
-    return BucketMark.RENEWAL;
-  }
-
-  @Override
-  public Duration initialDelay() {
-    return Duration.ZERO;
   }
 
   @Override

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.UUID;
 import org.candour.application.cases.files.FileMaintenanceService;
 import org.candour.application.common.cdi.SingletonBean;
-import org.candour.deploy.jobs.Job;
+import org.candour.deploy.jobs.PeriodicJob;
 import org.candour.deploy.jobs.SweepPacer;
 
 /**
@@ -13,7 +13,7 @@ import org.candour.deploy.jobs.SweepPacer;
  * every two minutes, on one node at a time.
  */
 @SingletonBean
-public class FileMaintenanceJob implements Job {
+public class FileMaintenanceJob extends PeriodicJob {
   private static final Duration INTERVAL = Duration.ofMinutes(2);
 
   private final String node = UUID.randomUUID().toString();
@@ -22,18 +22,9 @@ public class FileMaintenanceJob implements Job {
 
   @Inject
   public FileMaintenanceJob(FileMaintenanceService maintenance, SweepPacer pacer) {
+    super("file-maintenance", INTERVAL);
     this.maintenance = maintenance;
     this.pacer = pacer;
-  }
-
-  @Override
-  public String name() {
-    return "file-maintenance";
-  }
-
-  @Override
-  public Duration interval() {
-    return INTERVAL;
   }
 
   @Override

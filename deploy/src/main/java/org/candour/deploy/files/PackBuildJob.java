@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.UUID;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.meetings.packs.PackPdfGenerator;
-import org.candour.deploy.jobs.Job;
+import org.candour.deploy.jobs.PeriodicJob;
 
 /**
  * Builds packs: immediately for those requested on this node, and every 30 seconds for those left
  * by another node or an earlier process.
  */
 @SingletonBean
-public class PackBuildJob implements Job {
+public class PackBuildJob extends PeriodicJob {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration FULL_SCAN_INTERVAL = Duration.ofSeconds(30);
 
@@ -25,17 +25,8 @@ public class PackBuildJob implements Job {
 
   @Inject
   public PackBuildJob(PackPdfGenerator generator) {
+    super("pack-build", INTERVAL);
     this.generator = generator;
-  }
-
-  @Override
-  public String name() {
-    return "pack-build";
-  }
-
-  @Override
-  public Duration interval() {
-    return INTERVAL;
   }
 
   @Override

@@ -8,7 +8,7 @@ import java.util.logging.Logger;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.deploy.check.CheckResult;
-import org.candour.deploy.jobs.Job;
+import org.candour.deploy.jobs.PeriodicJob;
 
 /**
  * Tries the external file store and the virus scanner at start-up and then regularly, so that a
@@ -16,7 +16,7 @@ import org.candour.deploy.jobs.Job;
  * because most of the service works without them.
  */
 @SingletonBean
-public class FileServicesCheckJob implements Job {
+public class FileServicesCheckJob extends PeriodicJob {
   private static final Logger LOG = Logger.getLogger(FileServicesCheckJob.class.getName());
   private static final String STORE = "store";
   private static final String SCANNER = "scanner";
@@ -27,22 +27,8 @@ public class FileServicesCheckJob implements Job {
 
   @Inject
   public FileServicesCheckJob(FileStorageConfig storage) {
+    super("file-services", Duration.ofMinutes(10), Duration.ZERO);
     this.storage = storage;
-  }
-
-  @Override
-  public String name() {
-    return "file-services";
-  }
-
-  @Override
-  public Duration interval() {
-    return Duration.ofMinutes(10);
-  }
-
-  @Override
-  public Duration initialDelay() {
-    return Duration.ZERO;
   }
 
   @Override

@@ -11,14 +11,14 @@ import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.QueueTotalsRepository;
 import org.candour.application.common.store.Store;
-import org.candour.deploy.jobs.Job;
+import org.candour.deploy.jobs.PeriodicJob;
 
 /**
  * Background job that samples the database's clock and queue sizes every 30 seconds, so that
  * metrics scrapes and the clock check never wait for a query.
  */
 @SingletonBean
-public class MetricsJob implements Job {
+public class MetricsJob extends PeriodicJob {
   private static final Logger LOG = Logger.getLogger(MetricsJob.class.getName());
   private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
   private static final Duration INTERVAL = Duration.ofSeconds(30);
@@ -41,23 +41,9 @@ public class MetricsJob implements Job {
 
   @Inject
   public MetricsJob(Store store, EnvironmentChecks checks) {
+    super("metrics", INTERVAL, INITIAL_DELAY);
     this.store = store;
     this.checks = checks;
-  }
-
-  @Override
-  public String name() {
-    return "metrics";
-  }
-
-  @Override
-  public Duration interval() {
-    return INTERVAL;
-  }
-
-  @Override
-  public Duration initialDelay() {
-    return INITIAL_DELAY;
   }
 
   /** Returns the latest sample, or empty if it is stale because the database is unavailable. */

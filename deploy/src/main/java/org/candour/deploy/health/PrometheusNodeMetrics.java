@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -226,33 +227,32 @@ public class PrometheusNodeMetrics {
   }
 
   private void registerJobGauges() {
-    gauge(
+    jobGauge(
         "candour_job_last_success_timestamp_seconds",
         "When each background job last ran without failing, or else when it was scheduled.",
-        "task",
-        callback ->
-            jobs.statuses()
-                .forEach(
-                    job -> callback.call((double) job.lastSuccess().getEpochSecond(), job.name())));
-    gauge(
+        job -> (double) job.lastSuccess().getEpochSecond());
+    jobGauge(
         "candour_job_interval_seconds",
         "The pause between the runs of each background job.",
-        "task",
-        callback ->
-            jobs.statuses()
-                .forEach(job -> callback.call(job.interval().toMillis() / 1000.0, job.name())));
-    gauge(
+        job -> job.interval().toMillis() / 1000.0);
+    jobGauge(
         "candour_job_longest_wait_seconds",
         "The longest time by which a run of each background job has begun after it was due.",
-        "task",
-        callback ->
-            jobs.statuses()
-                .forEach(job -> callback.call(job.longestWait().toMillis() / 1000.0, job.name())));
+        job -> job.longestWait().toMillis() / 1000.0);
     LastBackup backup = new LastBackup(Path.of(config.getValue("candour.home", String.class)));
     gauge(
         "candour_backup_last_success_timestamp_seconds",
         "When a backup was last made with this node's data directory; 0 if none was.",
         () -> Optional.of((double) backup.time().orElse(Instant.EPOCH).getEpochSecond()));
+  }
+
+  private void jobGauge(String name, String help, ToDoubleFunction<JobScheduler.JobStatus> value) {
+    gauge(
+        name,
+        help,
+        "task",
+        callback ->
+            jobs.statuses().forEach(job -> callback.call(value.applyAsDouble(job), job.name())));
   }
 
   private void registerCacheMetrics() {

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.deploy.check.CheckResult;
-import org.candour.deploy.jobs.Job;
+import org.candour.deploy.jobs.PeriodicJob;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -17,7 +17,7 @@ import org.eclipse.microprofile.config.Config;
  * affect readiness: users who are signed in can carry on, and every node would fail together.
  */
 @SingletonBean
-public class SignInCheckJob implements Job {
+public class SignInCheckJob extends PeriodicJob {
   private static final Logger LOG = Logger.getLogger(SignInCheckJob.class.getName());
   private static final String ISSUER = "issuer";
   private static final Duration INTERVAL = Duration.ofSeconds(30);
@@ -32,22 +32,8 @@ public class SignInCheckJob implements Job {
   }
 
   SignInCheckJob(SignInCheck check) {
+    super("sign-in-check", INTERVAL, Duration.ZERO);
     this.check = check;
-  }
-
-  @Override
-  public String name() {
-    return "sign-in-check";
-  }
-
-  @Override
-  public Duration interval() {
-    return INTERVAL;
-  }
-
-  @Override
-  public Duration initialDelay() {
-    return Duration.ZERO;
   }
 
   @Override

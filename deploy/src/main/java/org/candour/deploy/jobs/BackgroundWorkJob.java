@@ -16,7 +16,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * work left by another node or an earlier process.
  */
 @SingletonBean
-public class BackgroundWorkJob implements Job {
+public class BackgroundWorkJob extends PeriodicJob {
   private static final Logger LOG = Logger.getLogger(BackgroundWorkJob.class.getName());
   private static final Duration INTERVAL = Duration.ofMillis(250);
   private static final Duration FULL_SCAN_INTERVAL = Duration.ofSeconds(30);
@@ -27,17 +27,8 @@ public class BackgroundWorkJob implements Job {
 
   @Inject
   public BackgroundWorkJob(BackgroundWork work) {
+    super("background-work", INTERVAL);
     this.work = work;
-  }
-
-  @Override
-  public String name() {
-    return "background-work";
-  }
-
-  @Override
-  public Duration interval() {
-    return INTERVAL;
   }
 
   @Override

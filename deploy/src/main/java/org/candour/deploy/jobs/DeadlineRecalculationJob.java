@@ -19,7 +19,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * work after a restart.
  */
 @SingletonBean
-public class DeadlineRecalculationJob implements Job {
+public class DeadlineRecalculationJob extends PeriodicJob {
   private static final Logger LOG = Logger.getLogger(DeadlineRecalculationJob.class.getName());
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration LEASE = Duration.ofSeconds(30);
@@ -35,24 +35,10 @@ public class DeadlineRecalculationJob implements Job {
       DeadlineRecalculator recalculator,
       RecurringDutyProjector recurringDuties,
       InstantSource clock) {
+    super("deadline-recalculation", INTERVAL, Duration.ZERO);
     this.clock = clock;
     this.recalculator = recalculator;
     this.recurringDuties = recurringDuties;
-  }
-
-  @Override
-  public String name() {
-    return "deadline-recalculation";
-  }
-
-  @Override
-  public Duration interval() {
-    return INTERVAL;
-  }
-
-  @Override
-  public Duration initialDelay() {
-    return Duration.ZERO;
   }
 
   @Override

@@ -12,7 +12,7 @@ import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.request.Clocks;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.work.reminders.NoticeService;
-import org.candour.deploy.jobs.Job;
+import org.candour.deploy.jobs.PeriodicJob;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
@@ -23,7 +23,7 @@ import org.eclipse.microprofile.config.Config;
  * <p>Correctness does not depend on the lease, because each email is claimed before it is sent.
  */
 @SingletonBean
-public class MailJob implements Job {
+public class MailJob extends PeriodicJob {
   private static final Logger LOG = Logger.getLogger(MailJob.class.getName());
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
@@ -43,6 +43,7 @@ public class MailJob implements Job {
   @Inject
   public MailJob(
       MailOutbox outbox, NoticeService noticeService, InstantSource clock, Config config) {
+    super("mail", INTERVAL);
     this.outbox = outbox;
     this.noticeService = noticeService;
     this.clock = clock;
@@ -52,16 +53,6 @@ public class MailJob implements Job {
             .getOptionalValue("candour.mail.rate", Integer.class)
             .map(perMinute -> new SendRate(perMinute, InstantSource.system()))
             .orElseGet(SendRate::unlimited);
-  }
-
-  @Override
-  public String name() {
-    return "mail";
-  }
-
-  @Override
-  public Duration interval() {
-    return INTERVAL;
   }
 
   @Override

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Settings for backups and for the commands that read or replace what they hold. */
 public final class BackupSettings {
@@ -32,11 +31,7 @@ public final class BackupSettings {
 
   /** Validates and returns what a backup does with the bucket's files: copy or verify. */
   public static String files(LauncherSettings settings) throws StartupException {
-    String files = settings.find(FILES).orElse("copy");
-    if (!Set.of("copy", "verify").contains(files)) {
-      throw new StartupException(FILES + " must be copy or verify. It is \"" + files + "\".");
-    }
-    return files;
+    return settings.matching(FILES, "copy|verify", "copy or verify").orElse("copy");
   }
 
   /**

@@ -1,11 +1,8 @@
 package org.candour.deploy.settings;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HashMap;
@@ -37,13 +34,14 @@ public record FileSettings(Path key, Map<String, String> others) {
   /** Validates and returns the settings other than the key. */
   public static Map<String, String> validated(LauncherSettings settings) throws StartupException {
     Map<String, String> others = new HashMap<>();
-    matching(settings, LARGEST, "[1-9][0-9]{0,2}", "a number of megabytes from 1 to 999")
+    settings
+        .matching(LARGEST, "[1-9][0-9]{0,2}", "a number of megabytes from 1 to 999")
         .ifPresent(value -> others.put(LARGEST, value));
-    matching(settings, SCANNER, ".+:[0-9]{1,5}", "a host and port, such as localhost:3310")
+    settings
+        .matching(SCANNER, ".+:[0-9]{1,5}", "a host and port, such as localhost:3310")
         .ifPresent(value -> others.put(SCANNER, value));
     Optional<String> converter =
-        matching(
-            settings, CONVERTER, "none|/.+", "none, or the full path of LibreOffice's soffice");
+        settings.matching(CONVERTER, "none|/.+", "none, or the full path of LibreOffice's soffice");
     if (converter
         .filter(path -> !path.equals("none") && !Files.isExecutable(Path.of(path)))
         .isPresent()) {
@@ -54,7 +52,8 @@ public record FileSettings(Path key, Map<String, String> others) {
               + ", which is not a program that this user can run.");
     }
     converter.ifPresent(value -> others.put(CONVERTER, value));
-    matching(settings, CONVERTER_SECONDS, "[1-9][0-9]?", "a number of seconds from 1 to 99")
+    settings
+        .matching(CONVERTER_SECONDS, "[1-9][0-9]?", "a number of seconds from 1 to 99")
         .ifPresent(value -> others.put(CONVERTER_SECONDS, value));
     others.putAll(bucket(settings));
     return Map.copyOf(others);
@@ -64,11 +63,11 @@ public record FileSettings(Path key, Map<String, String> others) {
   static Map<String, String> bucket(LauncherSettings settings) throws StartupException {
     Map<String, String> bucket = new HashMap<>();
     Optional<String> store =
-        matching(settings, STORE, "https?://[^?# ]+[^/?# ]", "the URL of an S3 bucket");
+        settings.matching(STORE, "https?://[^?# ]+[^/?# ]", "the URL of an S3 bucket");
     if (store.isPresent()) {
       bucket.put(STORE, store.get());
       String credentials =
-          matching(settings, CREDENTIALS, "keys|instance", "keys or instance").orElse("keys");
+          settings.matching(CREDENTIALS, "keys|instance", "keys or instance").orElse("keys");
       bucket.put(CREDENTIALS, credentials);
       for (String part :
           credentials.equals("keys") ? List.of("region", "id", "secret") : List.of("region")) {
@@ -102,17 +101,6 @@ public record FileSettings(Path key, Map<String, String> others) {
     return settings.find(KEY).map(Path::of).orElse(home.resolve("keys").resolve("files.key"));
   }
 
-  private static Optional<String> matching(
-      LauncherSettings settings, String name, String pattern, String expected)
-      throws StartupException {
-    Optional<String> value = settings.find(name);
-    if (value.filter(text -> !text.matches(pattern)).isPresent()) {
-      throw new StartupException(
-          name + " must be " + expected + ". It is \"" + value.get() + "\".");
-    }
-    return value;
-  }
-
   private static Path key(LauncherSettings settings, DataDirectory home) throws StartupException {
     boolean named = settings.find(KEY).isPresent();
     home.folder("keys");
@@ -132,14 +120,7 @@ public record FileSettings(Path key, Map<String, String> others) {
   /** Fails unless the file holds an encryption key that other users cannot read. */
   public static Path validateKey(Path file) throws StartupException {
     try {
-      if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-        throw new StartupException(
-            "Any user on this host can read the key in "
-                + file
-                + " and decrypt every attachment. Remove that permission: chmod o= "
-                + file
-                + ".");
-      }
+      SecretFiles.requirePrivate(file, "the key in " + file + " and decrypt every attachment");
       new KeyFileValidator(file).requireSecret(BYTES);
     } catch (IOException e) {
       throw new StartupException(
@@ -151,13 +132,7 @@ public record FileSettings(Path key, Map<String, String> others) {
   private static void generateKey(Path file) throws IOException {
     byte[] key = new byte[BYTES];
     new SecureRandom().nextBytes(key);
-    Path written = file.resolveSibling("files.new");
-    Files.deleteIfExists(written);
-    Files.createFile(
-        written,
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.write(
-        written, (Base64.getEncoder().encodeToString(key) + "\n").getBytes(StandardCharsets.UTF_8));
-    Files.move(written, file);
+    String text = Base64.getEncoder().encodeToString(key) + "\n";
+    Files.move(SecretFiles.write(file.resolveSibling("files.new"), text), file);
   }
 }

@@ -75,23 +75,13 @@ public final class LauncherSettings {
     return number(name, "number", otherwise, minimum, maximum);
   }
 
-  private int number(String name, String expected, int otherwise, int minimum, int maximum)
+  int number(String name, String expected, int otherwise, int minimum, int maximum)
       throws StartupException {
     String value = find(name).orElse(Integer.toString(otherwise));
     if (!value.matches("[0-9]{1,5}")
         || Integer.parseInt(value) < minimum
         || Integer.parseInt(value) > maximum) {
-      throw new StartupException(
-          name
-              + " must be a "
-              + expected
-              + " from "
-              + minimum
-              + " to "
-              + maximum
-              + ". It is \""
-              + value
-              + "\".");
+      throw invalid(name, "a " + expected + " from " + minimum + " to " + maximum, value);
     }
     return Integer.parseInt(value);
   }
@@ -101,25 +91,28 @@ public final class LauncherSettings {
    * address. The application reads the same setting itself.
    */
   public Optional<String> publicAddress() throws StartupException {
-    String name = "candour.address.public";
-    Optional<String> given = find(name);
-    if (given.filter(text -> !PUBLIC.matcher(text).matches()).isPresent()) {
-      throw new StartupException(
-          name
-              + " must be a URL such as https://candour.example.org, without a path. It is \""
-              + given.get()
-              + "\".");
-    }
-    return given;
+    return matching(
+        "candour.address.public",
+        PUBLIC.pattern(),
+        "a URL such as https://candour.example.org, without a path");
   }
 
-  /** Reads a boolean, written {@code true} or {@code false}. */
   public boolean flag(String name, boolean otherwise) throws StartupException {
-    String value = find(name).orElse(Boolean.toString(otherwise));
-    if (!value.equals("true") && !value.equals("false")) {
-      throw new StartupException(name + " must be true or false. It is \"" + value + "\".");
+    return matching(name, "true|false", "true or false").map(Boolean::valueOf).orElse(otherwise);
+  }
+
+  /** Returns a setting, refusing a value that does not match the pattern. */
+  public Optional<String> matching(String name, String pattern, String expected)
+      throws StartupException {
+    Optional<String> value = find(name);
+    if (value.isPresent() && !value.get().matches(pattern)) {
+      throw invalid(name, expected, value.get());
     }
-    return value.equals("true");
+    return value;
+  }
+
+  private static StartupException invalid(String name, String expected, String value) {
+    return new StartupException(name + " must be " + expected + ". It is \"" + value + "\".");
   }
 
   private static Optional<String> nonBlank(@Nullable String value) {

@@ -77,31 +77,22 @@ public final class MailSettings {
   /** Exchange Online accepts 30 emails a minute from one mailbox. */
   private static Optional<String> rate(LauncherSettings settings, String host)
       throws StartupException {
-    Optional<String> rate = settings.find(RATE);
-    if (rate.filter(value -> !value.matches("[1-9][0-9]{0,4}")).isPresent()) {
-      throw new StartupException(
-          RATE + " must be a number of emails a minute. It is \"" + rate.get() + "\".");
-    }
+    Optional<String> rate =
+        settings.matching(RATE, "[1-9][0-9]{0,4}", "a number of emails a minute");
     boolean exchange = host.matches("(?i).*\\.(office365|outlook)\\.com");
     return rate.or(() -> exchange ? Optional.of("30") : Optional.empty());
   }
 
   private static String encryption(LauncherSettings settings) throws StartupException {
-    String value = settings.find(ENCRYPTION).orElse("starttls");
-    if (!List.of("starttls", "tls", "none").contains(value)) {
-      throw new StartupException(
-          ENCRYPTION + " must be starttls, tls or none. It is \"" + value + "\".");
-    }
-    return value;
+    return settings
+        .matching(ENCRYPTION, "starttls|tls|none", "starttls, tls or none")
+        .orElse("starttls");
   }
 
   private static String from(LauncherSettings settings) throws StartupException {
-    String value = settings.require(FROM, HOST);
-    if (!value.matches("[!-?A-~]+@[A-Za-z0-9.-]+")) {
-      throw new StartupException(
-          FROM + " must be an email address such as candour@example.org. It is \"" + value + "\".");
-    }
-    return value;
+    settings.matching(
+        FROM, "[!-?A-~]+@[A-Za-z0-9.-]+", "an email address such as candour@example.org");
+    return settings.require(FROM, HOST);
   }
 
   private static String password(LauncherSettings settings) throws StartupException {

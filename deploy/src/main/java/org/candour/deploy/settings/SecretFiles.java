@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -49,18 +50,27 @@ public final class SecretFiles {
 
   static String read(String setting, Path file) throws StartupException {
     try {
-      if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-        throw new StartupException(
-            "Any user on this host can read the password in "
-                + file
-                + ". Remove that permission: chmod o= "
-                + file
-                + ".");
-      }
+      requirePrivate(file, "the password in " + file);
       return Files.readString(file).strip();
     } catch (IOException e) {
       throw new StartupException(
           setting + " names " + file + ", which cannot be read: " + FileErrors.reason(e), e);
     }
+  }
+
+  static void requirePrivate(Path file, String secret) throws StartupException, IOException {
+    if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
+      throw new StartupException(
+          "Any user on this host can read %s. Remove that permission: chmod o= %s."
+              .formatted(secret, file));
+    }
+  }
+
+  /** Replaces a file with one that only its owner can read. */
+  public static Path write(Path file, String secret) throws IOException {
+    Files.deleteIfExists(file);
+    Files.createFile(
+        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    return Files.writeString(file, secret);
   }
 }

@@ -1,11 +1,8 @@
 package org.candour.deploy.settings;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
@@ -57,16 +54,8 @@ public record TreeHeadSettings(Path key, Path folder, int seconds) {
 
   /** Validates and returns the signing interval. */
   public static int seconds(LauncherSettings settings) throws StartupException {
-    String value = settings.find("candour.heads.seconds").orElse(Integer.toString(DEFAULT_SECONDS));
-    if (!value.matches("[0-9]{1,4}")
-        || Integer.parseInt(value) < 1
-        || Integer.parseInt(value) > MAX_SECONDS) {
-      throw new StartupException(
-          "candour.heads.seconds must be a number of seconds from 1 to 3600. It is \""
-              + value
-              + "\".");
-    }
-    return Integer.parseInt(value);
+    return settings.number(
+        "candour.heads.seconds", "number of seconds", DEFAULT_SECONDS, 1, MAX_SECONDS);
   }
 
   private static Path key(LauncherSettings settings, DataDirectory home) throws StartupException {
@@ -86,14 +75,7 @@ public record TreeHeadSettings(Path key, Path folder, int seconds) {
   /** Fails unless the file holds a signing key that other users cannot read. */
   public static Path validateConfiguredKey(Path file) throws StartupException {
     try {
-      if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-        throw new StartupException(
-            "Any user on this host can read the key in "
-                + file
-                + " and sign as this service. Remove that permission: chmod o= "
-                + file
-                + ".");
-      }
+      SecretFiles.requirePrivate(file, "the key in " + file + " and sign as this service");
       new KeyFileValidator(file).requireSigningKey();
     } catch (IOException e) {
       throw new StartupException(
@@ -109,12 +91,6 @@ public record TreeHeadSettings(Path key, Path folder, int seconds) {
         "-----BEGIN PRIVATE KEY-----\n"
             + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(pkcs8)
             + "\n-----END PRIVATE KEY-----\n";
-    Path written = file.resolveSibling("heads.new");
-    Files.deleteIfExists(written);
-    Files.createFile(
-        written,
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.write(written, pem.getBytes(StandardCharsets.US_ASCII));
-    return Files.move(written, file);
+    return Files.move(SecretFiles.write(file.resolveSibling("heads.new"), pem), file);
   }
 }

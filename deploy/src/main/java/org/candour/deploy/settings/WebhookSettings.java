@@ -13,15 +13,12 @@ public final class WebhookSettings {
   /** Returns the application properties, which are empty if no host is listed. */
   public static Map<String, String> applicationProperties(LauncherSettings settings)
       throws StartupException {
-    Optional<String> hosts = settings.find(INSIDE);
-    if (hosts.isPresent() && !hosts.get().matches(HOST + "(\\s*,\\s*" + HOST + ")*")) {
-      throw new StartupException(
-          INSIDE
-              + " must be a comma-separated list of host names, such as"
-              + " cases.example.internal, without https:// or a port. It is \""
-              + hosts.get()
-              + "\".");
-    }
+    Optional<String> hosts =
+        settings.matching(
+            INSIDE,
+            HOST + "(\\s*,\\s*" + HOST + ")*",
+            "a comma-separated list of host names, such as cases.example.internal,"
+                + " without https:// or a port");
     return hosts.map(hostList -> Map.of(INSIDE, hostList)).orElse(Map.of());
   }
 }

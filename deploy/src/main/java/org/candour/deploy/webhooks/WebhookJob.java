@@ -10,7 +10,7 @@ import javax.net.ssl.SSLContext;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.messaging.webhooks.SsrfGuard;
 import org.candour.application.messaging.webhooks.WebhookOutbox;
-import org.candour.deploy.jobs.Job;
+import org.candour.deploy.jobs.PeriodicJob;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -18,7 +18,7 @@ import org.eclipse.microprofile.config.Config;
  * URL is configured, because every payload contains a link.
  */
 @SingletonBean
-public class WebhookJob implements Job {
+public class WebhookJob extends PeriodicJob {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final Duration LEASE = Duration.ofMinutes(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -30,19 +30,10 @@ public class WebhookJob implements Job {
 
   @Inject
   public WebhookJob(WebhookOutbox outbox, SsrfGuard guard, Config config) {
+    super("webhooks", INTERVAL);
     this.outbox = outbox;
     this.guard = guard;
     this.service = config.getOptionalValue("candour.address.public", String.class).map(URI::create);
-  }
-
-  @Override
-  public String name() {
-    return "webhooks";
-  }
-
-  @Override
-  public Duration interval() {
-    return INTERVAL;
   }
 
   @Override
