@@ -21,26 +21,16 @@ final class CanaryAudits {
         audit,
         "multi-agency-audit",
         "'chosen-for': 'sample', 'scope': 'A few words.', 'timescale': 'A year.', 'deadline'");
-    String entries = audit.caseUrl() + "/audit/entries";
-    audit.post(Role.UNIT, entries, QUESTIONS, "overall");
-    audit.post(Role.UNIT, entries, "{'do': 'record-audit-subject', 'name': '$AUDIT_SUBJECT'}");
-    audit.post(
-        Role.UNIT, entries, "{'do': 'record-audit-subject', 'name': '$AUDIT_SUBJECT_REMOVED'}");
-    audit.post(Role.UNIT, entries, "{'do': 'remove-audit-subject', 'subject': 'subject-2'}");
+    audit.onAudit(Role.UNIT, QUESTIONS, "overall");
+    audit.onAudit(Role.UNIT, "{'do': 'record-audit-subject', 'name': '$AUDIT_SUBJECT'}");
+    audit.onAudit(Role.UNIT, "{'do': 'record-audit-subject', 'name': '$AUDIT_SUBJECT_REMOVED'}");
+    audit.onAudit(Role.UNIT, "{'do': 'remove-audit-subject', 'subject': 'subject-2'}");
     audit.remember("audit subject", "subject-1");
     send(audit, "returns", "housing", "probation");
-    audit.post(
-        Role.DRAFTER,
-        entries,
-        FORM,
-        "save-audit-form",
-        "probation",
-        "subject-1",
-        "overall",
-        "$AUDIT_DRAFT");
-    audit.post(
+    audit.onAudit(
+        Role.DRAFTER, FORM, "save-audit-form", "probation", "subject-1", "overall", "$AUDIT_DRAFT");
+    audit.onAudit(
         Role.RESPONDENT,
-        entries,
         FORM,
         "send-audit-form",
         "housing",
@@ -49,15 +39,13 @@ final class CanaryAudits {
         "$AUDIT_ANSWER");
     String concern =
         audit
-            .post(
+            .onAudit(
                 Role.RESPONDENT,
-                entries,
                 "{'do': 'raise-audit-concern', 'agency': 'housing', 'subject': 'subject-1', 'text': '$AUDIT_CONCERN'}")
             .at("/concerns/0/concern")
             .asText();
-    audit.post(
+    audit.onAudit(
         Role.UNIT,
-        entries,
         "{'do': 'update-audit-concern', 'concern': %s, 'action': '$AUDIT_CONCERN_ACTION'}",
         concern);
     audit.post(
@@ -73,48 +61,23 @@ final class CanaryAudits {
     audit.cast(Role.RESPONDENT, "nina-calloway");
     audit.cast(Role.DRAFTER, "sunil-mehra");
     open(audit, "section-11-audit", "'assessments-due'");
-    String entries = audit.caseUrl() + "/audit/entries";
-    audit.post(Role.UNIT, entries, QUESTIONS, "training");
+    audit.onAudit(Role.UNIT, QUESTIONS, "training");
     audit.remember("audit subject", "self");
     send(audit, "self-assessments", "org-1", "org-2");
-    audit.post(
-        Role.DRAFTER,
-        entries,
-        FORM,
-        "save-audit-form",
-        "org-2",
-        "self",
-        "training",
-        "$AUDIT_DRAFT");
-    audit.post(
-        Role.RESPONDENT,
-        entries,
-        FORM,
-        "send-audit-form",
-        "org-1",
-        "self",
-        "training",
-        "$AUDIT_ANSWER");
-    audit.post(
+    audit.onAudit(
+        Role.DRAFTER, FORM, "save-audit-form", "org-2", "self", "training", "$AUDIT_DRAFT");
+    audit.onAudit(
+        Role.RESPONDENT, FORM, "send-audit-form", "org-1", "self", "training", "$AUDIT_ANSWER");
+    audit.onAudit(
         Role.UNIT,
-        entries,
         "{'do': 'moderate-audit-form', 'agency': 'org-1', 'answers': [{'question': 'training', 'answer': 'Poor', 'evidence': '$AUDIT_MODERATION'}]}");
     return audit;
   }
 
   /** The answers end with the name of the deadline. */
   private static void open(CanaryCase audit, String register, String answers) {
-    audit.remember(
-        "reference",
-        audit
-            .post(
-                Role.UNIT,
-                audit.api() + "/matters/" + register,
-                "{'answers': {'title': 'An audit', %s: '%s'}}",
-                answers,
-                CanaryCase.day(30))
-            .path("reference")
-            .asText());
+    String body = "{'answers': {'title': 'An audit', %s: '%s'}}";
+    audit.remember("reference", audit.openMatter(register, body, answers, CanaryCase.day(30)));
     audit.remember("review", "review-1");
   }
 

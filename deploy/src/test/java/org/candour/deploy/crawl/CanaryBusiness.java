@@ -61,11 +61,7 @@ record CanaryBusiness(CanaryCase subject) {
   /** Publishes a meeting with a public and an exempt item, and then adds another public item. */
   void publishMeeting() {
     String meetings = subject.api() + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings";
-    String meeting =
-        subject
-            .post(UNIT, meetings, "{'startsAt': '%s', 'mode': 'in-room'}", day(40))
-            .path("meeting")
-            .asText();
+    String meeting = subject.bookMeeting(CanaryRoutes.PUBLIC_BODY, day(40));
     subject.remember("public meeting", meeting);
     String business = meetings + "/" + meeting + "/business";
     String entries = business + "/entries";
@@ -106,16 +102,12 @@ record CanaryBusiness(CanaryCase subject) {
   void openMatter() {
     String register = "task-and-finish-group";
     String reference =
-        subject
-            .post(
-                UNIT,
-                subject.api() + "/matters/" + register,
-                "{'answers': {'title': '$MATTER_TEXT', 'group-purpose': '$MATTER_TEXT', 'group-lead':"
-                    + " '$MATTER_TEXT', 'group-ends': '%s', 'related-cases': '%s'}}",
-                day(90),
-                subject.id("reference"))
-            .path("reference")
-            .asText();
+        subject.openMatter(
+            register,
+            "{'answers': {'title': '$MATTER_TEXT', 'group-purpose': '$MATTER_TEXT', 'group-lead':"
+                + " '$MATTER_TEXT', 'group-ends': '%s', 'related-cases': '%s'}}",
+            day(90),
+            subject.id("reference"));
     subject.remember("register", register);
     subject.remember("matter", reference);
     String matter = subject.api() + "/cases/" + reference;
@@ -127,11 +119,8 @@ record CanaryBusiness(CanaryCase subject) {
   void draftReports() {
     String register = "delivery-highlight-report";
     String period = ReportPeriod.containing(day(0), Month.APRIL, ReportPeriod.QUARTER).id();
-    subject.post(
-        UNIT,
-        subject.api() + "/matters/" + register,
-        "{'answers': {'title': 'Highlights', 'period-date': '%s'}}",
-        day(0));
+    subject.openMatter(
+        register, "{'answers': {'title': 'Highlights', 'period-date': '%s'}}", day(0));
     subject.post(
         UNIT,
         subject.api() + "/reports/" + register + "/" + period + "/entries",

@@ -2,7 +2,6 @@ package org.candour.deploy.crawl;
 
 import static org.candour.deploy.crawl.Role.UNIT;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -172,6 +171,10 @@ final class CanaryCase {
     return api() + "/cases/" + id("reference");
   }
 
+  String returnUrl(String agency) {
+    return caseUrl() + "/reviews/review-1/steps/" + id("return step") + "/returns/" + agency;
+  }
+
   String meetingUrl() {
     return api() + "/bodies/" + id("body") + "/meetings/" + id("meeting");
   }
@@ -246,11 +249,26 @@ final class CanaryCase {
 
   /** Posts as a user who has no role in the story. */
   void postAs(String person, String url, String body) {
-    TenantTestData.post(users.signedIn(person), url, body);
+    users.signedIn(person).post(url, body);
+  }
+
+  /** Returns the reference of the new matter. */
+  String openMatter(String register, String body, Object... values) {
+    return post(UNIT, api() + "/matters/" + register, body, values).path("reference").asText();
+  }
+
+  /** Returns the id of the new meeting. */
+  String bookMeeting(String body, LocalDate day) {
+    String call = "{'startsAt': '%s', 'mode': 'in-room'}";
+    return post(UNIT, api() + "/bodies/" + body + "/meetings", call, day).path("meeting").asText();
   }
 
   JsonNode onCase(Role role, String body, Object... values) {
     return post(role, caseUrl() + "/entries", body, values);
+  }
+
+  JsonNode onAudit(Role role, String body, Object... values) {
+    return post(role, caseUrl() + "/audit/entries", body, values);
   }
 
   JsonNode onAccess(Role role, String body, Object... values) {
@@ -283,12 +301,11 @@ final class CanaryCase {
   JsonNode upload(Role role, String url, Canary name, Canary content) {
     String path = url + "name=" + CrawlEndpoint.encoded(text(name) + ".pdf");
     String pdf = OnePagePdf.saying(disclosures.wordInFile(content) + searchWords(content));
-    return json(
-        role, new CrawlRequest("upload", "POST", path, "application/octet-stream", pdf, Map.of()));
+    return json(role, CrawlRequest.upload(path, pdf));
   }
 
   JsonNode get(Role role, String url) {
-    return json(role, new CrawlRequest("GET " + url, "GET", url, "", "", Map.of()));
+    return json(role, CrawlRequest.get("GET " + url, url));
   }
 
   JsonNode post(Role role, String url, String template, Object... values) {
@@ -296,10 +313,10 @@ final class CanaryCase {
     body = CANARY.matcher(body).replaceAll(name -> text(Canary.valueOf(name.group(1)), role, url));
     body = ROLE.matcher(body).replaceAll(name -> people.get(Role.valueOf(name.group(1))));
     String what = "response to POST " + url;
-    CrawlRequest request = new CrawlRequest(what, "POST", url, "application/json", body, Map.of());
+    CrawlRequest request = CrawlRequest.json(what, url, body);
     CrawlResponse response = request.sendConfirming(next -> send(role, next));
     if (response.status() != PRECONDITION_REQUIRED) {
-      return parse(request, response);
+      return request.parse(response);
     }
     String resource = url.replaceFirst("(/access|/minutes)?/entries$", "");
     Map<String, String> current = Map.of("If-Match", get(role, resource).path("tag").toString());
@@ -311,18 +328,7 @@ final class CanaryCase {
   }
 
   JsonNode json(Role role, CrawlRequest request) {
-    return parse(request, request.sendConfirming(next -> send(role, next)));
-  }
-
-  private static JsonNode parse(CrawlRequest request, CrawlResponse response) {
-    if (!response.isSuccessful()) {
-      throw new IllegalStateException(request + "\n" + response);
-    }
-    try {
-      return JSON.readTree(response.body());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(request + "\n" + response, e);
-    }
+    return request.parse(request.sendConfirming(next -> send(role, next)));
   }
 
   /** Sends a request in a role, and notes the canaries in the response. */
@@ -343,7 +349,7 @@ final class CanaryCase {
     CrawlUser founder = users.signedIn(CanaryScenarios.FOUNDER_ID);
     if (!playing.equals(person)) {
       String part = "/api/partnerships/" + sandboxOf.get() + "/sandbox/part";
-      TenantTestData.post(founder, part, "{'plays': '" + person + "'}");
+      founder.post(part, "{'plays': '" + person + "'}");
       playing = person;
     }
     return founder;

@@ -151,7 +151,7 @@ final class CanaryCrawl {
   }
 
   private boolean read(Role role, CrawlEndpoint route, String url) {
-    CrawlResponse response = send(role, get(route.what(), url));
+    CrawlResponse response = send(role, CrawlRequest.get(route.what(), url));
     if (response.isSuccessful()) {
       answered.add(route.what());
       checkTitle(url, response);
@@ -191,7 +191,7 @@ final class CanaryCrawl {
     if (!visited.add(url)) {
       return;
     }
-    CrawlResponse response = send(Role.VISITOR, get("GET " + url, url));
+    CrawlResponse response = send(Role.VISITOR, CrawlRequest.get("GET " + url, url));
     if (response.contains(subject.id("reference"))) {
       problems.add("LEAK: the case's reference is on " + url);
     }
@@ -207,10 +207,7 @@ final class CanaryCrawl {
   /** A preview compares the file with the agency's draft, which it must not reveal to others. */
   private void previewImport(Role role, String url) {
     String json = "{\"file\": \"" + chronology("A visit") + "\"}";
-    CrawlResponse preview =
-        send(
-            role,
-            new CrawlRequest("importChronology", "POST", url, "application/json", json, Map.of()));
+    CrawlResponse preview = send(role, CrawlRequest.json("importChronology", url, json));
     if (preview.status() >= 500 || (preview.isSuccessful() && role != Role.DRAFTER)) {
       problems.add("ERROR: " + role + " gets " + preview.status() + " from " + url);
     }
@@ -253,7 +250,7 @@ final class CanaryCrawl {
     CrawlRequest request =
         new CrawlRequest("request for a PDF", "POST", pack + "/pdf", "", "", Map.of());
     if (send(role, request).isSuccessful()) {
-      CrawlRequest download = get(PACK_PDF, pack + "/pdf");
+      CrawlRequest download = CrawlRequest.get(PACK_PDF, pack + "/pdf");
       Polling.until(role + " has " + pack, () -> send(role, download).isSuccessful());
     }
   }
@@ -352,9 +349,9 @@ final class CanaryCrawl {
         this::find,
         word -> user.form(pages + "/cases", "&text=" + word),
         this::searchForPerson,
-        word -> get("listLearning", subject.api() + "/learning?text=" + word),
-        word -> get("listCases", subject.api() + "/cases?text=" + word),
-        word -> get("listActions", subject.api() + "/actions?which=all&text=" + word));
+        word -> CrawlRequest.get("listLearning", subject.api() + "/learning?text=" + word),
+        word -> CrawlRequest.get("listCases", subject.api() + "/cases?text=" + word),
+        word -> CrawlRequest.get("listActions", subject.api() + "/actions?which=all&text=" + word));
   }
 
   private CrawlRequest searchForPerson(String name) {
@@ -372,10 +369,6 @@ final class CanaryCrawl {
   }
 
   private CrawlRequest post(String what, String path, String json) {
-    return new CrawlRequest(what, "POST", subject.api() + path, "application/json", json, Map.of());
-  }
-
-  private static CrawlRequest get(String what, String url) {
-    return new CrawlRequest(what, "GET", url, "", "", Map.of());
+    return CrawlRequest.json(what, subject.api() + path, json);
   }
 }

@@ -10,11 +10,8 @@ import org.candour.deploy.launch.TestClock;
 record CanaryHistory(CanaryCase subject) {
   /** Returns the body of a request that imports a CSV file, as one type of review. */
   static String request(String csv, String type) {
-    return "{'save': true, 'file': '"
-        + Base64.getEncoder().encodeToString(csv.getBytes(StandardCharsets.UTF_8))
-        + "', 'values': [{'column': 'type', 'value': '"
-        + type
-        + "'}]}";
+    return "{'save': true, 'file': '%s', 'values': [{'column': 'type', 'value': '%s'}]}"
+        .formatted(Base64.getEncoder().encodeToString(csv.getBytes(StandardCharsets.UTF_8)), type);
   }
 
   /** Returns the past review with this reference from the first page of a list. */

@@ -1,7 +1,6 @@
 package org.candour.deploy.crawl;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.crawl.Role.DECIDER;
 import static org.candour.deploy.crawl.Role.UNIT;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -52,14 +51,10 @@ record CanaryLearning(CanaryCase subject) {
 
   void course() {
     String reference =
-        subject
-            .post(
-                UNIT,
-                subject.api() + "/matters/multi-agency-course",
-                "{'answers': {'title': 'A course', 'course-held-on': '%s'}}",
-                CanaryCase.day(-1))
-            .path("reference")
-            .asText();
+        subject.openMatter(
+            "multi-agency-course",
+            "{'answers': {'title': 'A course', 'course-held-on': '%s'}}",
+            CanaryCase.day(-1));
     subject.remember("matter", reference);
     onCase(
         subject.api() + "/cases/" + reference,
@@ -104,30 +99,10 @@ record CanaryLearning(CanaryCase subject) {
             .reduce((first, last) -> last)
             .orElseThrow()
             .path("place");
-    JsonNode draft =
-        release(
-                UNIT,
-                "'prepare-release', 'title': '$BULLETIN', 'summary': '$BULLETIN', 'files': [{'place': %s}]",
-                file)
-            .at("/draft/number");
-    release(
-        UNIT,
-        "'submit-release', 'draft': %s, 'checker': '@DECIDER', 'reason': '$MATCH_REASON', 'lookedAtUnchecked': true",
-        draft);
-    release(DECIDER, "'confirm-release', 'draft': %s", draft);
+    CanaryRelease release = new CanaryRelease(subject, BULLETIN_STEP, 1);
+    release.prepare(Canary.BULLETIN, ", 'files': [{'place': " + file + "}]");
     subject.remember(
-        "learningItem",
-        release(DECIDER, "'publish-release', 'draft': %s", draft).at("/published/id").asText());
-  }
-
-  private JsonNode release(Role role, String command, Object... values) {
-    return subject
-        .post(
-            role,
-            subject.caseUrl() + "/publication/entries",
-            "{'review': 'review-1', 'step': '" + BULLETIN_STEP + "', 'do': " + command + "}",
-            values)
-        .at("/releases/1");
+        "learningItem", release.publish(Role.DECIDER, "").at("/published/id").asText());
   }
 
   private JsonNode onCase(String caseUrl, String command, Object... values) {

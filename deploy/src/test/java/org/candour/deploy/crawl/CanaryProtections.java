@@ -90,8 +90,7 @@ record CanaryProtections(CanaryCase subject) {
   void protect() {
     subject.post(
         UNIT,
-        "%s/reviews/review-1/steps/%s/returns/%s/changes"
-            .formatted(subject.caseUrl(), subject.id("return step"), AGENCY),
+        subject.returnUrl(AGENCY) + "/changes",
         "{'do': 'restrict', 'questions': ['%s']}",
         QUESTION);
     subject.onCase(

@@ -8,16 +8,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 /** Takes the release of a case's publishing step through its stages. The decider checks it. */
 final class CanaryRelease {
   private final CanaryCase subject;
+  private final String step;
+  private final int position;
   private long draft;
 
-  CanaryRelease(CanaryCase subject) {
+  /** The position is that of the step among the case's releases. */
+  CanaryRelease(CanaryCase subject, String step, int position) {
     this.subject = subject;
+    this.step = step;
+    this.position = position;
   }
 
   void prepare(Canary text, String moreFields) {
     draft =
         send(UNIT, "'prepare-release', 'title': '$%1$s', 'summary': '$%1$s'%2$s", text, moreFields)
-            .at("/releases/0/draft/number")
+            .at("/draft/number")
             .asLong();
   }
 
@@ -26,10 +31,10 @@ final class CanaryRelease {
     send(DECIDER, "'return-release', 'draft': %s, 'reason': '$RELEASE_REASON'", draft);
   }
 
-  void publish(String where) {
+  JsonNode publish(Role publisher, String moreFields) {
     submit();
     send(DECIDER, "'confirm-release', 'draft': %s", draft);
-    send(UNIT, "'publish-release', 'draft': %s, %s", draft, where);
+    return send(publisher, "'publish-release', 'draft': %s%s", draft, moreFields);
   }
 
   void withdraw() {
@@ -44,14 +49,9 @@ final class CanaryRelease {
   }
 
   private JsonNode send(Role role, String command, Object... values) {
-    return subject.post(
-        role,
-        subject.caseUrl() + "/publication/entries",
-        "{'review': 'review-1', 'step': '"
-            + subject.id("publishing step")
-            + "', 'do': "
-            + command
-            + "}",
-        values);
+    String body = "{'review': 'review-1', 'step': '" + step + "', 'do': " + command + "}";
+    return subject
+        .post(role, subject.caseUrl() + "/publication/entries", body, values)
+        .at("/releases/" + position);
   }
 }

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Turns a GET route into the URLs that name one case, its meeting and their contents. */
-final class CanaryRoutes {
+record CanaryRoutes(CanaryCase subject) {
   /** Routes about the policy or the service. They take no case, so one scenario reads them. */
   private static final Pattern CASE_INDEPENDENT =
       Pattern.compile(
@@ -95,12 +95,6 @@ final class CanaryRoutes {
   static final String PUBLIC_BODY = "csp";
 
   private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
-
-  private final CanaryCase subject;
-
-  CanaryRoutes(CanaryCase subject) {
-    this.subject = subject;
-  }
 
   static boolean isMainChannel(CrawlEndpoint route) {
     return MAIN_CHANNELS.contains(route.what())

@@ -31,7 +31,7 @@ import java.util.UUID;
  * Takes one case through each partnership's own process. The core roles appear in all of them; a
  * role that depends on a framework's rules appears where that framework has the rule.
  */
-final class CanaryScenarios {
+record CanaryScenarios(DemoUsers users) {
   static final String OPERATOR_ID = "robin-ellis";
   static final String FOUNDER_ID = "jo-hartley";
 
@@ -46,12 +46,6 @@ final class CanaryScenarios {
   private static final String TEMPLATE_REFERRAL =
       "{'type': 'rapid-review', 'agency': '%s', 'facts': {'person-name': '$SUBJECT_NAME',"
           + " 'abuse': 'known', 'died': true, 'place': 'our-area'}}";
-
-  private final DemoUsers users;
-
-  CanaryScenarios(DemoUsers users) {
-    this.users = users;
-  }
 
   /** With a chronology, a scrutineer who endorses, and a panel member with a conflict. */
   CanaryCase mkTogether() {
@@ -142,11 +136,11 @@ final class CanaryScenarios {
         "{'do': 'change-contact-details', 'member': 'relative-1', 'details': {'safety-warning': '$CONTACT_DETAIL'}}");
     JsonNode report = mk.get(UNIT, mk.caseUrl() + "/publication").at("/releases/0/files/0/place");
     String files = ", 'files': [{'place': " + report + "}]";
-    CanaryRelease release = new CanaryRelease(mk);
+    CanaryRelease release = new CanaryRelease(mk, "publication", 0);
     release.prepare(Canary.RELEASE_TEXT, files);
     release.submitAndReturn();
     release.prepare(Canary.PUBLISHED_TEXT, files);
-    release.publish("'hosted': true");
+    release.publish(UNIT, ", 'hosted': true");
     mk.storeEach(new CanaryLearning(mk)::bulletin);
     new CanarySteps(mk).attach(UNIT, "draft-report&document=review-report", Canary.DRAFT_FILE);
     return mk;
@@ -185,13 +179,7 @@ final class CanaryScenarios {
     stockport.remember("reference", found.findValue("reference").asText());
     stockport.remember("review", "review-1");
     stockport.remember("body", group);
-    String meetings = stockport.api() + "/bodies/" + group + "/meetings";
-    stockport.remember(
-        "meeting",
-        stockport
-            .post(UNIT, meetings, "{'startsAt': '%s', 'mode': 'in-room'}", day(7))
-            .path("meeting")
-            .asText());
+    stockport.remember("meeting", stockport.bookMeeting(group, day(7)));
     stockport.onAccess(
         UNIT, "{'do': 'declare-conflict', 'person': '@CONFLICTED', 'reason': '$CONFLICT_REASON'}");
 
@@ -624,13 +612,11 @@ final class CanaryScenarios {
 
   private static void publishAndWithdraw(CanaryCase subject) {
     subject.remember("publishing step", "bulletin");
-    CanaryRelease release = new CanaryRelease(subject);
+    CanaryRelease release = new CanaryRelease(subject, "bulletin", 0);
     release.prepare(Canary.RELEASE_TEXT, "");
     release.submitAndReturn();
-    release.publish(
-        "'address': 'https://www.example.org/"
-            + subject.disclosures().word(Canary.RELEASE_TEXT)
-            + "'");
+    String word = subject.disclosures().word(Canary.RELEASE_TEXT);
+    release.publish(UNIT, ", 'address': 'https://www.example.org/" + word + "'");
     release.withdraw();
   }
 
@@ -639,31 +625,29 @@ final class CanaryScenarios {
     subject.castFor(OUTSIDER, agency);
   }
 
+  /** Opens a partnership from the template, and invites this person to be its first user. */
+  static JsonNode openPartnership(CrawlUser operator, String name, String person) {
+    String body =
+        "{'name': '%s %s', 'region': 'england-and-wales', 'template': 'children', 'person': '%s',"
+            + " 'agency': 'council', 'post': 'business-manager'}";
+    return operator.post(
+        "/api/operator/partnerships", body.formatted(name, UUID.randomUUID(), person));
+  }
+
   private String openPartnership() {
-    JsonNode opened =
-        TenantTestData.post(
-            users.signedIn(OPERATOR_ID),
-            "/api/operator/partnerships",
-            "{'name': 'Canary "
-                + UUID.randomUUID()
-                + "', 'region': 'england-and-wales', 'template': 'children', 'person': 'Jo Hartley',"
-                + " 'agency': 'council', 'post': 'business-manager'}");
+    JsonNode opened = openPartnership(users.signedIn(OPERATOR_ID), "Canary", "Jo Hartley");
     String join = "{'link': '" + opened.path("link").asText() + "'}";
-    return TenantTestData.post(users.signedIn(FOUNDER_ID), "/api/join", join)
-        .path("partnership")
-        .asText();
+    return users.signedIn(FOUNDER_ID).post("/api/join", join).path("partnership").asText();
   }
 
   private String openSandbox(String partnership) {
     CrawlUser founder = users.signedIn(FOUNDER_ID);
     String api = "/api/partnerships/" + partnership;
-    JsonNode begun = TenantTestData.post(founder, api + "/drafts", "{}");
+    JsonNode begun = founder.post(api + "/drafts", "{}");
     String draft = begun.at("/draft/draft").asText();
     TenantTestData.write(
         founder, api + "/drafts/" + draft + "/text", withMoreRules(begun.path("text").asText()), 1);
-    return TenantTestData.post(founder, api + "/sandbox", "{'draft': '" + draft + "'}")
-        .path("sandbox")
-        .asText();
+    return founder.post(api + "/sandbox", "{'draft': '" + draft + "'}").path("sandbox").asText();
   }
 
   private static String withMoreRules(String template) {

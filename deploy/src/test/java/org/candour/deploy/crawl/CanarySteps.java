@@ -22,14 +22,8 @@ import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.TestClock;
 
 /** The parts of a review that are the same in every framework, each storing its canaries. */
-final class CanarySteps {
+record CanarySteps(CanaryCase subject) {
   private static final Pattern NAME_FACT = Pattern.compile("'([a-z-]+)': '\\$SUBJECT_NAME'");
-
-  private final CanaryCase subject;
-
-  CanarySteps(CanaryCase subject) {
-    this.subject = subject;
-  }
 
   void refer(Role referrer, String referral, Object... values) {
     NAME_FACT
@@ -153,13 +147,7 @@ final class CanarySteps {
 
   /** The business unit uploads one file and abandons it, then saves another as the return. */
   private void uploadReturn(String agency, String option, String answers) {
-    String url =
-        subject.caseUrl()
-            + "/reviews/review-1/steps/"
-            + subject.id("return step")
-            + "/returns/"
-            + agency
-            + "/upload";
+    String url = subject.returnUrl(agency) + "/upload";
     subject.upload(UNIT, url + "?", Canary.UNSAVED_UPLOAD, Canary.UNSAVED_UPLOAD);
 
     JsonNode held =
@@ -238,11 +226,7 @@ final class CanarySteps {
   }
 
   String returnUrl(Role contact) {
-    return subject.caseUrl()
-        + "/reviews/review-1/steps/"
-        + subject.id("return step")
-        + "/returns/"
-        + agencyOf(contact);
+    return subject.returnUrl(agencyOf(contact));
   }
 
   /** One request is granted and one refused. A conflict of interest is declared, and one ended. */

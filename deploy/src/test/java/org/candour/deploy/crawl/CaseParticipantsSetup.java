@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.candour.deploy.launch.TestClock;
 
 /**
@@ -51,10 +51,10 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
     all.putAll(invited(agency));
     say("declare-conflict", two, ", 'reason': 'MARK is a relative.'");
     all.putAll(answering(named("Alex")));
-    TenantTestData.post(
-        cast.unit(),
-        meeting + "/entries",
-        "{'do': 'invite', 'item': '" + item + "', 'person': '" + robin + "'}");
+    cast.unit()
+        .post(
+            meeting + "/entries",
+            "{'do': 'invite', 'item': '" + item + "', 'person': '" + robin + "'}");
     for (String form :
         List.of(
             "invite",
@@ -93,8 +93,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
       day = day.plusDays(1);
     }
     JsonNode now =
-        TenantTestData.post(
-            cast.unit(), days, "{'from': '" + day + "', 'name': 'Closed for " + mark + "'}");
+        cast.unit().post(days, "{'from': '" + day + "', 'name': 'Closed for " + mark + "'}");
     JsonNode all = now.path("closures");
     return all.path(all.size() - 1).path("place").asText();
   }
@@ -112,10 +111,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
 
   private String named(String first) {
     String id = (first + "-" + mark).toLowerCase(Locale.ROOT);
-    TenantTestData.post(
-        cast.unit(),
-        base + "/people/entries",
-        "{'do': 'name-person', 'person': '" + id + "', 'name': '" + first + " " + mark + "'}");
+    onPeople("{'do': 'name-person', 'person': '" + id + "', 'name': '" + first + " " + mark + "'}");
     return id;
   }
 
@@ -123,18 +119,9 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
   private Map<String, String> invited(String agency) {
     String address = mark.toLowerCase(Locale.ROOT) + "@example.org";
     JsonNode now =
-        TenantTestData.post(
-            cast.unit(),
-            base + "/people/entries",
-            "{'do': 'invite-person', 'address': '"
-                + address
-                + "', 'name': 'Nora "
-                + mark
-                + "', 'kind': 'agency', 'agency': '"
-                + agency
-                + "', 'from': '"
-                + TestClock.today()
-                + "'}");
+        onPeople(
+            "{'do': 'invite-person', 'address': '%s', 'name': 'Nora %s', 'kind': 'agency', 'agency': '%s', 'from': '%s'}"
+                .formatted(address, mark, agency, TestClock.today()));
     String invited =
         now.path("people").findParents("invited").stream()
             .filter(invitation -> invitation.path("address").asText().equals(address))
@@ -169,16 +156,9 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
   /** Appoints the person to an agency, which needs no declarations under the framework. */
   private Map<String, String> appointed(String person, String agency) {
     JsonNode now =
-        TenantTestData.post(
-            cast.unit(),
-            base + "/people/entries",
-            "{'do': 'appoint', 'person': '"
-                + person
-                + "', 'kind': 'agency', 'agency': '"
-                + agency
-                + "', 'from': '"
-                + TestClock.today()
-                + "'}");
+        onPeople(
+            "{'do': 'appoint', 'person': '%s', 'kind': 'agency', 'agency': '%s', 'from': '%s'}"
+                .formatted(person, agency, TestClock.today()));
     for (JsonNode listedPerson : now.path("people")) {
       if (listedPerson.path("person").asText().equals(person)) {
         JsonNode made = listedPerson.path("appointments").path(0);
@@ -196,8 +176,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
     cast.asking()
         .forEach(
             (person, user) -> {
-              TenantTestData.post(
-                  user,
+              user.post(
                   base + "/access-requests",
                   "{'reference': '"
                       + reference
@@ -224,12 +203,11 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
     if (cast.scrutineer().isPresent()) {
       CrawlUser scrutineer = cast.scrutineer().get();
       String audits = base + "/scrutiny/audits";
-      JsonNode begun = TenantTestData.post(scrutineer, audits, "{'type': 'decision-audit'}");
+      JsonNode begun = scrutineer.post(audits, "{'type': 'decision-audit'}");
       audit = begun.path("reference").asText();
       if (begun.path("canSample").asBoolean() && !base.endsWith("/kent")) {
         begun =
-            TenantTestData.post(
-                scrutineer,
+            scrutineer.post(
                 audits + "/" + audit + "/entries",
                 "{'do': 'take-sample', 'from': '2020-01-01', 'to': '2099-12-31', 'size': 50, 'seed': '1'}");
       }
@@ -256,20 +234,12 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
     }
     all.put("recordOnScrutinyAudit leave-out-case:position", position == 1 ? "2" : "1");
     all.put("beginScrutinyAudit:type", "decision-audit");
-    Map.of(
-            "from",
-            "2020-01-01",
-            "to",
-            "2099-12-31",
-            "size",
-            "5",
-            "seed",
-            "1",
-            "reasons",
-            "A few words.",
-            "reason",
-            "A few words.")
-        .forEach((name, value) -> all.put("recordOnScrutinyAudit:" + name, value));
+    all.put("recordOnScrutinyAudit:from", "2020-01-01");
+    all.put("recordOnScrutinyAudit:to", "2099-12-31");
+    all.put("recordOnScrutinyAudit:size", "5");
+    all.put("recordOnScrutinyAudit:seed", "1");
+    all.put("recordOnScrutinyAudit:reasons", "A few words.");
+    all.put("recordOnScrutinyAudit:reason", "A few words.");
     all.put("recordInScrutinyDiary:on", "2026-01-14");
     for (String scope :
         List.of("Outcomes", "compareMeasures", "GET /scrutiny", "{partnership}/scrutiny/d")) {
@@ -282,19 +252,23 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
 
   /** Draws a sample, which must not leak to other partnerships, and returns its sequence number. */
   private String sampled(CrawlUser scrutineer) {
-    return TenantTestData.post(
-            scrutineer,
+    return scrutineer
+        .post(
             base + "/scrutiny/samples",
             "{'from': '2020-01-01', 'to': '2099-12-31', 'size': 50, 'seed': '" + mark + "'}")
         .at("/sample/place")
         .asText();
   }
 
+  private JsonNode onPeople(String entry) {
+    return cast.unit().post(base + "/people/entries", entry);
+  }
+
   private void say(String what, String person, String more) {
-    TenantTestData.post(
-        cast.unit(),
-        base + "/cases/" + reference + "/access/entries",
-        "{'do': '" + what + "', 'person': '" + person + "'" + more.replace("MARK", mark) + "}");
+    cast.unit()
+        .post(
+            base + "/cases/" + reference + "/access/entries",
+            "{'do': '" + what + "', 'person': '" + person + "'" + more.replace("MARK", mark) + "}");
   }
 
   /** Creates a saved form, which is kept in that browser only for the user who submitted it. */
@@ -312,13 +286,10 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
   }
 
   private Set<String> allSavedForms() {
-    CrawlResponse shown =
-        cast.unit().send(new CrawlRequest("kept", "GET", "/kept", "", "", Map.of()));
-    Set<String> ids = new TreeSet<>();
-    Matcher id = KEPT.matcher(shown.body());
-    while (id.find()) {
-      ids.add(id.group(1));
-    }
-    return ids;
+    CrawlResponse shown = cast.unit().send(CrawlRequest.get("kept", "/kept"));
+    return KEPT.matcher(shown.body())
+        .results()
+        .map(id -> id.group(1))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -33,18 +32,7 @@ record CrawlEndpoint(
   /** A template for a request body. */
   interface BodyTemplate {
     /** The empty body. */
-    BodyTemplate NOTHING =
-        new BodyTemplate() {
-          @Override
-          public String type() {
-            return "";
-          }
-
-          @Override
-          public String body(CrawlValues values, Set<String> besides) {
-            return "";
-          }
-        };
+    BodyTemplate NOTHING = new FixedBody("", "");
 
     String type();
 
@@ -56,18 +44,27 @@ record CrawlEndpoint(
     String body(CrawlValues values, Set<String> besides);
   }
 
+  /** A body that takes no values. */
+  record FixedBody(String type, String content) implements BodyTemplate {
+    @Override
+    public String body(CrawlValues values, Set<String> besides) {
+      return content;
+    }
+  }
+
   CrawlEndpoint {
     query = List.copyOf(query);
     headers = List.copyOf(headers);
   }
 
+  CrawlEndpoint taking(List<String> parameters, BodyTemplate body) {
+    return new CrawlEndpoint(what, method, template, parameters, headers, body, open);
+  }
+
   /** Returns the names of the path parameters, in order. */
   Set<String> path() {
     Set<String> names = new LinkedHashSet<>();
-    Matcher parameter = PARAMETER.matcher(template);
-    while (parameter.find()) {
-      names.add(parameter.group(1));
-    }
+    PARAMETER.matcher(template).results().forEach(name -> names.add(name.group(1)));
     return names;
   }
 
@@ -92,18 +89,13 @@ record CrawlEndpoint(
   }
 
   private String url(CrawlValues values) {
-    Matcher parameter = PARAMETER.matcher(template);
-    StringBuilder path = new StringBuilder();
-    while (parameter.find()) {
-      parameter.appendReplacement(
-          path, Matcher.quoteReplacement(encoded(values.of(what, parameter.group(1)))));
-    }
-    parameter.appendTail(path);
+    String path =
+        PARAMETER.matcher(template).replaceAll(name -> encoded(values.of(what, name.group(1))));
     List<String> asked = new ArrayList<>();
     for (String name : query) {
       asked.add(name + "=" + encoded(values.of(what, name)));
     }
-    return asked.isEmpty() ? path.toString() : path + "?" + String.join("&", asked);
+    return asked.isEmpty() ? path : path + "?" + String.join("&", asked);
   }
 
   static String encoded(String text) {

@@ -1,8 +1,10 @@
 package org.candour.deploy.crawl;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.function.Function;
 import org.candour.application.common.disclosure.DisclosureGate;
+import org.candour.deploy.launch.Http;
 
 /**
  * A request that is ready to send.
@@ -18,6 +20,18 @@ record CrawlRequest(
     Map<String, String> headers) {
   CrawlRequest {
     headers = Map.copyOf(headers);
+  }
+
+  static CrawlRequest get(String operation, String path) {
+    return new CrawlRequest(operation, "GET", path, "", "", Map.of());
+  }
+
+  static CrawlRequest json(String operation, String path, String body) {
+    return new CrawlRequest(operation, "POST", path, "application/json", body, Map.of());
+  }
+
+  static CrawlRequest upload(String path, String content) {
+    return new CrawlRequest("upload", "POST", path, "application/octet-stream", content, Map.of());
   }
 
   boolean isApiRequest() {
@@ -43,21 +57,17 @@ record CrawlRequest(
     if (response.isSuccessful() || !response.body().contains(DisclosureGate.REMEDY)) {
       return response;
     }
-    return sender.apply(
-        body.startsWith("{")
-            ? new CrawlRequest(
-                operation,
-                method,
-                path,
-                type,
-                "{\"matchReason\": \"Test\", " + body.substring(1),
-                headers)
-            : new CrawlRequest(
-                operation,
-                method,
-                path + (path.contains("?") ? "&" : "?") + "matchReason=Test",
-                type,
-                body,
-                headers));
+    boolean json = body.startsWith("{");
+    String url = json ? path : path + (path.contains("?") ? "&" : "?") + "matchReason=Test";
+    String confirmed = json ? "{\"matchReason\": \"Test\", " + body.substring(1) : body;
+    return sender.apply(new CrawlRequest(operation, method, url, type, confirmed, headers));
+  }
+
+  /** Returns the JSON of its response, which must be successful. */
+  JsonNode parse(CrawlResponse response) {
+    if (!response.isSuccessful()) {
+      throw new IllegalStateException(this + "\n" + response);
+    }
+    return Http.json(response.body());
   }
 }

@@ -87,11 +87,8 @@ final class CrawlSetupScripts {
                 "'papers-sent', 'answers': {'referral-in-pack': true, 'notification-in-pack': true, 'returns-in-pack': true}")
             .map(
                 step ->
-                    "{'do': 'do-step', 'review': 'review-1', 'step': "
-                        + step
-                        + ", "
-                        + happened
-                        + "}")
+                    "{'do': 'do-step', 'review': 'review-1', 'step': %s, %s}"
+                        .formatted(step, happened))
             .toList(),
         "rapid-review-group",
         "decision",

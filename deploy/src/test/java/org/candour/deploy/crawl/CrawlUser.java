@@ -1,7 +1,8 @@
 package org.candour.deploy.crawl;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import static org.candour.deploy.launch.Unchecked.unchecked;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -90,18 +91,13 @@ record CrawlUser(
     return CrawlResponse.of(answer);
   }
 
-  private interface IoCall<T> {
-    T now() throws IOException, InterruptedException;
+  /** Sends a request that must succeed. */
+  JsonNode json(CrawlRequest request) {
+    return request.parse(request.sendConfirming(this::send));
   }
 
-  private static <T> T unchecked(IoCall<T> asking) {
-    try {
-      return asking.now();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
+  /** Posts JSON that has single quotes. The request must succeed. */
+  JsonNode post(String path, String json) {
+    return json(CrawlRequest.json("", path, json.replace('\'', '"')));
   }
 }

@@ -1,7 +1,5 @@
 package org.candour.deploy.crawl;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.Map;
 import org.candour.deploy.launch.JavaCommand;
@@ -18,7 +16,7 @@ import org.candour.deploy.webhooks.FakeWebhookReceiver;
  */
 final class CrawledDemo {
   private static final ProcessScopedResource<FakeWebhookReceiver> WEBHOOKS =
-      new ProcessScopedResource<>(CrawledDemo::startReceiver);
+      new ProcessScopedResource<>(FakeWebhookReceiver::start);
 
   private CrawledDemo() {}
 
@@ -41,13 +39,5 @@ final class CrawledDemo {
   private static Map<String, String> settings() {
     return Map.of(
         "CANDOUR_LOG_FORMAT", "json", "CANDOUR_CALLBACKS_INSIDE", webhookReceiver().getHost());
-  }
-
-  private static FakeWebhookReceiver startReceiver() {
-    try {
-      return FakeWebhookReceiver.start();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

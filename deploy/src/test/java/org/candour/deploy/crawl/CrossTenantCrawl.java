@@ -93,8 +93,7 @@ final class CrossTenantCrawl {
     }
 
     private CrawlResponse read(CrawlUser user, String path) {
-      return findings.send(
-          user, new CrawlRequest("nothing", "GET", path, "", "", Map.of()), hidden);
+      return findings.send(user, CrawlRequest.get("nothing", path), hidden);
     }
 
     /**
@@ -297,7 +296,7 @@ final class CrossTenantCrawl {
         reference,
         unknown -> {
           String url = "/api/partnerships/" + home.partnership() + "/cases/" + reference;
-          CrawlRequest read = new CrawlRequest("own matter", "GET", url, "", "", Map.of());
+          CrawlRequest read = CrawlRequest.get("own matter", url);
           return findings.send(home.unit(), read, hidden).isSuccessful();
         });
   }

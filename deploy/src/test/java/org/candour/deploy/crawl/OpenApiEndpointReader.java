@@ -22,19 +22,13 @@ record OpenApiEndpointReader(JsonNode document) {
 
   List<CrawlEndpoint> operations() {
     List<CrawlEndpoint> all = new ArrayList<>();
-    document
-        .path("paths")
-        .properties()
-        .forEach(
-            path ->
-                path.getValue()
-                    .properties()
-                    .forEach(
-                        verb -> {
-                          if (VERBS.contains(verb.getKey())) {
-                            all.addAll(forms(path.getKey(), path.getValue(), verb));
-                          }
-                        }));
+    for (Map.Entry<String, JsonNode> path : document.path("paths").properties()) {
+      for (Map.Entry<String, JsonNode> verb : path.getValue().properties()) {
+        if (VERBS.contains(verb.getKey())) {
+          all.addAll(forms(path.getKey(), path.getValue(), verb));
+        }
+      }
+    }
     return all;
   }
 
@@ -81,7 +75,7 @@ record OpenApiEndpointReader(JsonNode document) {
       return Map.of(id, new Text(id, "application/yaml"));
     }
     if (body.path("content").has("application/octet-stream")) {
-      return Map.of(id, new FileTemplate());
+      return Map.of(id, new CrawlEndpoint.FixedBody("application/octet-stream", "A note."));
     }
     if (json.isMissingNode()) {
       throw new CrawlValues.MissingValueException(id, "a body of " + body.path("content"));
@@ -109,19 +103,6 @@ record OpenApiEndpointReader(JsonNode document) {
       found = document.at(found.path("$ref").asText().substring(1));
     }
     return found;
-  }
-
-  /** A raw file body. */
-  private record FileTemplate() implements CrawlEndpoint.BodyTemplate {
-    @Override
-    public String type() {
-      return "application/octet-stream";
-    }
-
-    @Override
-    public String body(CrawlValues values, Set<String> besides) {
-      return "A note.";
-    }
   }
 
   /** A text document body, taken from the value named {@code yaml}. */

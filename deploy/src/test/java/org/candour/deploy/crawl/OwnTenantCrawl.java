@@ -24,6 +24,14 @@ final class OwnTenantCrawl {
   private static final Set<Integer> OF_INTERFACE = Set.of(200, 201, 202, 403, 409, 422);
   private static final Set<Integer> OF_PAGES = Set.of(200, 303, 409, 422);
 
+  /** By the end of the route that submits a report, the URLs that save its sections. */
+  private static final Map<String, String> SECTION_EDITORS =
+      Map.of(
+          "/{review}/report", ".*/reviews/[^/]+/report/sections/.*",
+          "/audit/report", ".*/audit/report/sections/.*",
+          "/scrutiny/audits/{reference}/report", ".*/scrutiny/.*/report/sections/.*",
+          "/reports/{register}/{period}", ".*/reports/.*/sections/.*");
+
   /**
    * Records of one partnership and the users who request them.
    *
@@ -95,7 +103,7 @@ final class OwnTenantCrawl {
         ask(home, asked); // a form may name a part of the very record that it was shown for
         filled.add(asked);
       } catch (CrawlValues.MissingValueException none) {
-        cannotBeFilled(none, home, asked);
+        findings.addUnfilled(none, home.people().get(0), asked);
       }
     }
     return filled;
@@ -110,7 +118,7 @@ final class OwnTenantCrawl {
       try {
         filled.add(posted(route));
       } catch (CrawlValues.MissingValueException none) {
-        cannotBeFilled(none, home, route);
+        findings.addUnfilled(none, home.people().get(0), route);
       }
     }
     return filled;
@@ -155,14 +163,7 @@ final class OwnTenantCrawl {
   private CrawlEndpoint withLinks(CrawlEndpoint route) {
     Set<String> names = new TreeSet<>(route.query());
     names.addAll(linked.getOrDefault(route.what(), Set.of()));
-    return new CrawlEndpoint(
-        route.what(),
-        route.method(),
-        route.template(),
-        List.copyOf(names),
-        route.headers(),
-        route.sends(),
-        route.open());
+    return route.taking(List.copyOf(names), route.sends());
   }
 
   private void ask(Tenant tenant, CrawlEndpoint asked) {
@@ -234,14 +235,9 @@ final class OwnTenantCrawl {
       ScrapedForm.queryParameters(shown, address).forEach(this::link);
       return ScrapedForm.on(shown, address, own);
     } catch (CrawlValues.MissingValueException none) {
-      cannotBeFilled(none, tenant, page);
+      findings.addUnfilled(none, tenant.people().get(0), page);
       return List.of();
     }
-  }
-
-  private void cannotBeFilled(
-      CrawlValues.MissingValueException none, Tenant tenant, CrawlEndpoint route) {
-    findings.addUnfilled(none, tenant.people().get(0), route);
   }
 
   private void link(String path, Set<String> names) {
@@ -256,43 +252,22 @@ final class OwnTenantCrawl {
 
   private Optional<ScrapedForm> form(CrawlEndpoint asked) {
     if (asked.template().endsWith("/subject-access/bundle")) {
-      return homeForms.stream()
-          .filter(form -> form.action().endsWith("/subject-access"))
-          .findFirst()
-          .map(OwnTenantCrawl::lastStepOf);
+      return homeForm("/subject-access").map(OwnTenantCrawl::lastStepOf);
     }
-    if (asked.template().endsWith("/{review}/report")
-        || asked.template().endsWith("/audit/report")) {
-      String editor =
-          asked.template().endsWith("/audit/report")
-              ? ".*/audit/report/sections/.*"
-              : ".*/reviews/[^/]+/report/sections/.*";
-      return Stream.concat(homeForms.stream(), otherForms.stream())
-          .filter(form -> form.action().matches(editor))
-          .findFirst()
-          .map(OwnTenantCrawl::submissionOf);
-    }
-    if (asked.template().endsWith("/scrutiny/audits/{reference}/report")) {
-      return Stream.concat(homeForms.stream(), otherForms.stream())
-          .filter(form -> form.action().matches(".*/scrutiny/.*/report/sections/.*"))
-          .findFirst()
-          .map(OwnTenantCrawl::submissionOf);
-    }
-    if (asked.template().endsWith("/reports/{register}/{period}")) {
-      return Stream.concat(homeForms.stream(), otherForms.stream())
-          .filter(form -> form.action().matches(".*/reports/.*/sections/.*"))
-          .findFirst()
-          .map(OwnTenantCrawl::submissionOf);
+    for (Map.Entry<String, String> report : SECTION_EDITORS.entrySet()) {
+      if (asked.template().endsWith(report.getKey())) {
+        return Stream.concat(homeForms.stream(), otherForms.stream())
+            .filter(form -> form.action().matches(report.getValue()))
+            .findFirst()
+            .map(OwnTenantCrawl::submissionOf);
+      }
     }
     Optional<ScrapedForm> borrowed = borrowedForm(asked.template());
     if (borrowed.isPresent()) {
       return borrowed;
     }
     if (asked.template().endsWith("/draft/questions")) {
-      return homeForms.stream()
-          .filter(form -> form.action().endsWith("/draft/merge"))
-          .findFirst()
-          .map(OwnTenantCrawl::questionsAfter);
+      return homeForm("/draft/merge").map(OwnTenantCrawl::questionsAfter);
     }
     return Stream.of(homeForms, otherForms)
         .flatMap(
@@ -337,9 +312,7 @@ final class OwnTenantCrawl {
       return redirected("(/returns/[^/]+/[^/]+/[^/]+)/change$", "$1/upload/check");
     }
     if (route.endsWith("/participants/import")) {
-      return homeForms.stream()
-          .filter(form -> form.action().endsWith("/people/import"))
-          .findFirst();
+      return homeForm("/people/import");
     }
     if (route.equals("/invitations") || route.equals("/report-text")) {
       return redirected("^.*/notes$", route);
@@ -354,6 +327,10 @@ final class OwnTenantCrawl {
       return redirected("(/meetings/[^/]+/[^/]+)/items/[^/]+$", "$1/attendance");
     }
     return Optional.empty();
+  }
+
+  private Optional<ScrapedForm> homeForm(String ending) {
+    return homeForms.stream().filter(form -> form.action().endsWith(ending)).findFirst();
   }
 
   private Optional<ScrapedForm> redirected(String action, String replacement) {
@@ -404,17 +381,10 @@ final class OwnTenantCrawl {
       return asked;
     }
     Optional<ScrapedForm> form = form(asked);
-    return new CrawlEndpoint(
-        asked.what(),
-        asked.method(),
-        asked.template(),
-        asked.query(),
-        asked.headers(),
-        form.orElseThrow(
-            () ->
-                new CrawlValues.MissingValueException(
-                    asked.what(), "its form, which no page shows")),
-        asked.open());
+    if (form.isEmpty()) {
+      throw new CrawlValues.MissingValueException(asked.what(), "its form, which no page shows");
+    }
+    return asked.taking(asked.query(), form.get());
   }
 
   private boolean isFor(CrawlEndpoint asked, ScrapedForm form) {

@@ -1,9 +1,6 @@
 package org.candour.deploy.crawl;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -37,8 +34,6 @@ import org.candour.proof.ByteString;
  * @param unit a member of the partnership's business unit
  */
 record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Set<String> marks) {
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   /** A letterhead whose logo is a PNG image of one pixel. */
   static final String LETTERHEAD =
       "{'logo': 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg=='}";
@@ -89,35 +84,23 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     CrawlUser unit = cast.unit();
     String mark = newMarker();
     String base = "/api/partnerships/" + story.partnership();
-    String aCase =
-        base
-            + "/cases/"
-            + post(unit, base + "/cases", story.refer().replace("MARK", mark))
-                .path("reference")
-                .asText();
+    JsonNode referred = unit.post(base + "/cases", story.refer().replace("MARK", mark));
+    String aCase = base + "/cases/" + referred.path("reference").asText();
     for (String entry : story.entries()) {
-      post(unit, aCase + "/entries", entry.replace("MARK", mark));
+      unit.post(aCase + "/entries", entry.replace("MARK", mark));
     }
     anAction(unit, aCase, story.agency(), mark);
-    post(unit, base + "/letterhead", LETTERHEAD);
+    unit.post(base + "/letterhead", LETTERHEAD);
     String bodies = base + "/bodies/" + story.body() + "/meetings";
     // starts now, because arrivals cannot be recorded before the day of a meeting
     Instant starts = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
-    String meeting =
-        bodies
-            + "/"
-            + post(unit, bodies, "{'startsAt': '" + starts + "', 'mode': 'remote'}")
-                .path("meeting")
-                .asText();
-    post(
-        unit,
+    JsonNode booked = unit.post(bodies, "{'startsAt': '" + starts + "', 'mode': 'remote'}");
+    String meeting = bodies + "/" + booked.path("meeting").asText();
+    unit.post(
         meeting + "/entries",
-        "{'do': 'list-item', 'reference': '"
-            + last(aCase)
-            + "', 'review': 'review-1', 'step': '"
-            + story.decision()
-            + "', 'why': 'There is no earlier day.'}");
-    post(unit, meeting + "/entries", story.arrival());
+        "{'do': 'list-item', 'reference': '%s', 'review': 'review-1', 'step': '%s', 'why': 'There is no earlier day.'}"
+            .formatted(last(aCase), story.decision()));
+    unit.post(meeting + "/entries", story.arrival());
     Map<String, String> all = new HashMap<>(shared);
     all.putAll(values(cast, story, aCase, meeting, sendable));
     all.put("mark", mark);
@@ -126,8 +109,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     aPublicReferral(unit, story, mark, all);
     String school =
         "{'do': 'add-organisation', 'agency': 'education', 'name': 'School of " + mark + "'}";
-    all.put(
-        "organisation", post(unit, base + "/organisations/entries", school).path("id").asText());
+    all.put("organisation", unit.post(base + "/organisations/entries", school).path("id").asText());
     all.put("add-organisation:name", "Surgery of " + mark);
     all.put("change-organisation:name", "Academy of " + mark);
     all.put("add-contact:address", "contact@" + mark.toLowerCase(Locale.ROOT) + ".example");
@@ -184,8 +166,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   /** Returns these records after the contact of the agency that owes a return proposes another. */
   TenantTestData withProposalBy(CrawlUser contact) {
     String aCase = "/api/partnerships/" + partnership + "/cases/" + values.of("", "reference");
-    post(
-        contact,
+    contact.post(
         "%s/reviews/review-1/steps/%s/returns/%s/changes"
             .formatted(aCase, values.of("/return", "step"), values.of("/return", "agency")),
         "{'do': 'propose-colleague', 'contact': {'name': 'Sam Reed', 'address': 'sam@example.org'}}");
@@ -265,7 +246,6 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     minutes(unit, meeting, all);
     aReturn(story, review, all);
     all.put("action", "action-1");
-    all.put("number", "1");
     all.put("recommendation", "recommendation-1");
     all.put("by", "2099-01-01");
     all.put("listActions:which", "open");
@@ -391,12 +371,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("/reviewer:entry", "2");
     all.put("/reviewer:form", "budget");
     all.put("make-promise:due", "2099-01-01");
-    post(unit, aCase + "/notes", "{'note': 'note-1', 'text': 'For me.', 'by': '2099-01-01'}");
+    unit.post(aCase + "/notes", "{'note': 'note-1', 'text': 'For me.', 'by': '2099-01-01'}");
     all.put("note", "note-1");
-    post(unit, aCase + "/entries", "{'do': 'add-relative', 'details': {'relationship': 'mother'}}");
+    unit.post(aCase + "/entries", "{'do': 'add-relative', 'details': {'relationship': 'mother'}}");
     all.put("member", "relative-1");
-    post(
-        unit,
+    unit.post(
         aCase + "/entries",
         "{'do': 'make-promise', 'member': 'relative-1', 'text': 'Ring back.', 'due': '2099-01-01'}");
     all.put("promise", "promise-1");
@@ -439,14 +418,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("region", "england-and-wales");
     all.put("template", "children");
     all.put("post", "business-manager");
-    JsonNode made =
-        post(
-            operator,
-            "/api/operator/partnerships",
-            "{'name': 'Walked "
-                + UUID.randomUUID()
-                + "', 'region': 'england-and-wales', 'template': 'children', 'person': 'Jo',"
-                + " 'agency': 'council', 'post': 'business-manager'}");
+    JsonNode made = CanaryScenarios.openPartnership(operator, "Walked", "Jo");
     all.put("opened", made.path("partnership").asText());
     all.put("secret", last(made.path("link").asText()));
     all.put("link", made.path("link").asText());
@@ -525,7 +497,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     String id = duty.path("duty").asText();
     String done =
         "{'do': 'do-duty', 'note': 'All was read.', 'basis': 'report', 'happened': '" + free + "'}";
-    return post(unit, base + "/duties/" + id + "/entries", done).findParents("mayRecord").stream()
+    return unit.post(base + "/duties/" + id + "/entries", done).findParents("mayRecord").stream()
         .filter(d -> d.path("duty").asText().equals(id))
         .flatMap(d -> d.path("done").findValues("place").stream())
         .max(Comparator.comparing(JsonNode::asLong))
@@ -535,21 +507,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
 
   /** Creates an overdue action, so that there is an owner to remind. */
   private static void anAction(CrawlUser unit, String aCase, String agency, String mark) {
-    String past = "'" + TestClock.today().minusDays(1) + "'";
-    post(
-        unit,
-        aCase + "/entries",
-        "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '"
-            + mark
-            + "', 'actions': [{'what': '"
-            + mark
-            + "', 'agency': '"
-            + agency
-            + "', 'by': "
-            + past
-            + "}], 'basis': 'report', 'happened': "
-            + past
-            + "}");
+    String entry =
+        "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '%1$s', 'actions': [{'what':"
+            + " '%1$s', 'agency': '%2$s', 'by': '%3$s'}], 'basis': 'report', 'happened': '%3$s'}";
+    unit.post(aCase + "/entries", entry.formatted(mark, agency, TestClock.today().minusDays(1)));
   }
 
   /** Names an agency's outstanding return, which only its own staff can see. */
@@ -596,17 +557,16 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   /** Creates an open policy draft, and an earlier one that was submitted for approval. */
   private static void aDraft(CrawlUser unit, String base, Map<String, String> all) {
     if (get(unit, base + "/drafts").path("drafts").isEmpty()) {
-      JsonNode begun = post(unit, base + "/drafts", "{}");
+      JsonNode begun = unit.post(base + "/drafts", "{}");
       String sent = base + "/drafts/" + begun.at("/draft/draft").asText();
       String other = "(?m)( says: [^\"',\n]+)\\.$"; // a sentence at the end of its line
       write(
           unit, sent + "/text", begun.path("text").asText().replaceFirst(other, "$1 as ever."), 1);
       write(unit, sent + "/examples", DraftExamples.shortened(begun.path("examples").asText()), 2);
-      post(
-          unit,
+      unit.post(
           sent + "/proposal",
           "{'revision': 3, 'inForceFrom': '2099-01-01', 'summary': 'Nothing much.'}");
-      JsonNode open = post(unit, base + "/drafts", "{}");
+      JsonNode open = unit.post(base + "/drafts", "{}");
       String draft = base + "/drafts/" + open.at("/draft/draft").asText();
       write(unit, draft + "/text", open.path("text").asText() + "\n# A note.\n", 1);
       write(unit, draft + "/examples", DraftExamples.shortened(open.path("examples").asText()), 2);
@@ -651,7 +611,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
 
   static void write(CrawlUser unit, String path, String yaml, int revision) {
     Map<String, String> made = Map.of("If-Match", "\"" + revision + "\"");
-    sent(unit, new CrawlRequest("", "PUT", path, "application/yaml", yaml, made));
+    unit.json(new CrawlRequest("", "PUT", path, "application/yaml", yaml, made));
   }
 
   /**
@@ -662,7 +622,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     String address = CrawledDemo.webhookReceiver().toString();
     for (String name : List.of("callback", "endCallback:callback")) {
       String webhook = "{'address': '" + address + "', 'kinds': ['case-referred']}";
-      JsonNode made = post(unit, base + "/callbacks", webhook);
+      JsonNode made = unit.post(base + "/callbacks", webhook);
       all.put(name, made.at("/made/callback").asText());
     }
     all.put("tellProgram:address", address);
@@ -679,14 +639,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("mail", "01kc0t9x4c0000000000000000");
     for (JsonNode person : get(unit, base + "/people").findParents("name")) {
       if (person.path("person").asText().equals(story.unit())) {
-        post(
-            unit,
+        unit.post(
             base + "/people/entries",
-            "{'do': 'name-person', 'person': '"
-                + story.unit()
-                + "', 'name': '"
-                + person.path("name").asText()
-                + "', 'address': 'unit@example.org'}");
+            "{'do': 'name-person', 'person': '%s', 'name': '%s', 'address': 'unit@example.org'}"
+                .formatted(story.unit(), person.path("name").asText()));
         return;
       }
     }
@@ -695,9 +651,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
 
   /** Creates a sandbox in which the user acts as one of its people. */
   private static void aSandbox(CrawlUser unit, String base, Map<String, String> all) {
-    boolean open =
-        unit.send(new CrawlRequest("", "GET", base + "/sandbox", "", "", Map.of())).isSuccessful();
-    JsonNode sandbox = open ? get(unit, base + "/sandbox") : post(unit, base + "/sandbox", "{}");
+    boolean open = unit.send(CrawlRequest.get("", base + "/sandbox")).isSuccessful();
+    JsonNode sandbox = open ? get(unit, base + "/sandbox") : unit.post(base + "/sandbox", "{}");
     all.put("plays", sandbox.path("plays").asText());
   }
 
@@ -706,45 +661,24 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       CrawlUser unit, String base, String aCase, String mark, Map<String, String> all) {
     String start = "{'review': 'review-1', 'namesChecked': true, 'do': ";
     String day = TestClock.today().toString();
-    post(
-        unit,
+    unit.post(
         aCase + "/learning",
         start + "'record-finding', 'text': '" + mark + "', 'themes': ['neglect']}");
-    JsonNode review =
-        post(
-                unit,
-                aCase + "/learning",
-                start
-                    + "'arrange-learning-event', 'title': '"
-                    + mark
-                    + "', 'venue': 'Room 1', 'startsAt': '"
-                    + day
-                    + "', 'agencies': ['"
-                    + all.getOrDefault("agencies", "")
-                    + "']}")
-            .at("/reviews/0");
+    String arrange =
+        "'arrange-learning-event', 'title': '%s', 'venue': 'Room 1', 'startsAt': '%s', 'agencies': ['%s']}"
+            .formatted(mark, day, all.getOrDefault("agencies", ""));
+    JsonNode review = unit.post(aCase + "/learning", start + arrange).at("/reviews/0");
     String finding = review.at("/items/0/item/id").asText();
     String event = review.at("/shared/0/id").asText();
-    all.putAll(
-        Map.of(
-            "finding",
-            finding,
-            "findings",
-            finding,
-            "learningItem",
-            event,
-            "recordLearning:event",
-            event,
-            "attended",
-            all.getOrDefault("agencies", ""),
-            "themes",
-            "neglect",
-            "theme",
-            "neglect",
-            "recordLearning:startsAt",
-            day,
-            "answerSharedLearning:on",
-            day));
+    all.put("finding", finding);
+    all.put("findings", finding);
+    all.put("learningItem", event);
+    all.put("recordLearning:event", event);
+    all.put("attended", all.getOrDefault("agencies", ""));
+    all.put("themes", "neglect");
+    all.put("theme", "neglect");
+    all.put("recordLearning:startsAt", day);
+    all.put("answerSharedLearning:on", day);
     for (String text :
         List.of(
             "recordLearning:text",
@@ -754,16 +688,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             "briefed")) {
       all.put(text, "A few words.");
     }
-    all.putAll(
-        Map.of(
-            "listLearning:kind",
-            "findings",
-            "/learning:kind",
-            "findings",
-            "/learning:form",
-            "finding",
-            "/learning:item",
-            ""));
+    all.put("listLearning:kind", "findings");
+    all.put("/learning:kind", "findings");
+    all.put("/learning:form", "finding");
+    all.put("/learning:item", "");
     if (base.endsWith("/mk-together")) {
       Supplier<Optional<String>> bulletin =
           () ->
@@ -784,9 +712,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       CrawlUser unit, String base, String mark, Map<String, String> all) {
     String type = all.getOrDefault("type", "");
     String reviews = "Reference,Date referred\n" + mark + "," + TestClock.today();
-    post(unit, base + "/history/import/reviews", CanaryHistory.request(reviews, type));
-    post(
-        unit,
+    unit.post(base + "/history/import/reviews", CanaryHistory.request(reviews, type));
+    unit.post(
         base + "/history/import/actions",
         CanaryHistory.request("Review,Action\n" + mark + ",Ring.", type));
     JsonNode review = CanaryHistory.find(get(unit, base + "/history"), mark);
@@ -803,24 +730,16 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   private static void aPublicReferral(
       CrawlUser unit, SetupScript story, String mark, Map<String, String> all) {
     String inbox = "/api/partnerships/" + story.partnership() + "/public-referrals";
-    post(unit, inbox, "{'turn': 'on'}"); // an earlier crawl may have turned the form off
+    unit.post(inbox, "{'turn': 'on'}"); // an earlier crawl may have turned the form off
     String request = CanaryPublicReferrals.request(story.partnership(), mark, mark);
-    String reference =
-        post(unit, CanaryPublicReferrals.form(story.partnership()), request)
-            .path("reference")
-            .asText();
+    String form = CanaryPublicReferrals.form(story.partnership());
+    String reference = unit.post(form, request).path("reference").asText();
     JsonNode declined =
-        post(unit, inbox + "/" + reference, "{'do': 'decline', 'reason': '" + mark + "'}");
+        unit.post(inbox + "/" + reference, "{'do': 'decline', 'reason': '" + mark + "'}");
     all.put("referral", reference);
     all.put("referrals", reference);
-    all.put(
-        "{referral}/add:referral",
-        post(
-                unit,
-                CanaryPublicReferrals.form(story.partnership()),
-                request.replace("Robin Vale", "Ellis Thorne"))
-            .path("reference")
-            .asText());
+    JsonNode another = unit.post(form, request.replace("Robin Vale", "Ellis Thorne"));
+    all.put("{referral}/add:referral", another.path("reference").asText());
     all.put("listPublicReferrals:show", "declined");
     for (String where : List.of("getFileOfPublicReferral", "{referral}/files")) {
       all.put(where + ":file", declined.at("/files/0/id").asText());
@@ -841,36 +760,24 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             .orElseThrow();
     String report = base + "/reports/" + register + "/" + period;
     JsonNode matter =
-        post(
-            unit,
+        unit.post(
             base + "/matters/" + register,
-            "{'answers': {'title': 'The year of "
-                + all.get("reference")
-                + "', 'period-date': '"
-                + period
-                + "-01', 'report-due': '"
-                + TestClock.today().plusMonths(1)
-                + "'}}");
+            "{'answers': {'title': 'The year of %s', 'period-date': '%s-01', 'report-due': '%s'}}"
+                .formatted(all.get("reference"), period, TestClock.today().plusMonths(1)));
     if (cast.scrutineer().isEmpty()) {
-      post(
-          unit,
+      unit.post(
           report + "/entries",
           "{'do': 'request-section', 'section': 'scrutiny', 'author': '%s', 'due': '%s'}"
               .formatted(CrawlSetupScripts.DUDLEY_CHAIR, TestClock.today().plusDays(7)));
     }
     JsonNode sections = get(unit, report).path("sections");
-    sections
-        .valueStream()
-        .filter(section -> !section.path("optional").asBoolean())
-        .limit(sendable ? sections.size() : 1)
-        .forEach(
-            section ->
-                post(
-                    section.path("canWrite").asBoolean() ? unit : cast.scrutinyAuthor(),
-                    report + "/entries",
-                    "{'do': 'write-section', 'section': '"
-                        + section.path("id").asText()
-                        + "', 'text': 'A few words.'}"));
+    Stream<JsonNode> required =
+        sections.valueStream().filter(section -> !section.path("optional").asBoolean());
+    String write = "{'do': 'write-section', 'section': '%s', 'text': 'A few words.'}";
+    for (JsonNode section : required.limit(sendable ? sections.size() : 1).toList()) {
+      CrawlUser writer = section.path("canWrite").asBoolean() ? unit : cast.scrutinyAuthor();
+      writer.post(report + "/entries", write.formatted(section.path("id").asText()));
+    }
     JsonNode table =
         sections
             .valueStream()
@@ -917,65 +824,38 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("recordOnAudit:name", "Sam Reed");
     all.put("/audit:agency", agency);
     all.put("Audit:agency", agency);
-    if (get(unit, base + "/matters").findValuesAsText("type").contains("multi-agency-audit")
-        && !base.endsWith("mk-together")) {
-      String draft =
-          anAudit(
-              unit,
-              base,
-              title,
-              "multi-agency-audit",
-              (base.endsWith("dudley") ? "'audit-of': 'child'" : "'chosen-for': 'sample'")
-                  + ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
-      List.of("/audit/subjects", "recordOnAudit")
-          .forEach(where -> all.put(where + ":reference", draft));
-      all.put("/audit/questions:reference", draft);
-      String sent =
-          anAudit(
-              unit,
-              base,
-              title,
-              "multi-agency-audit",
-              (base.endsWith("dudley") ? "'audit-of': 'child'" : "'chosen-for': 'sample'")
-                  + ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
-      post(
-          unit,
-          base + "/cases/" + sent + "/audit/entries",
-          "{'do': 'record-audit-subject', 'name': 'Sam Reed'}");
-      answerAudit(unit, base + "/cases/" + sent, "returns", agency, "subject-1", all);
-    } else if (base.endsWith("mk-together")) {
-      String draft =
-          anAudit(
-              unit,
-              base,
-              title,
-              "multi-agency-audit",
-              "'audit-lead': 'Jo Reed', 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
-      List.of("/audit/subjects", "/audit/questions", "recordOnAudit")
-          .forEach(where -> all.put(where + ":reference", draft));
-      answerAudit(
-          unit,
-          base + "/cases/" + anAudit(unit, base, title, "section-11-audit", "'assessments-due'"),
-          "self-assessments",
-          agency,
-          "self",
-          all);
+    boolean selfAssesses = base.endsWith("mk-together");
+    if (!selfAssesses
+        && !get(unit, base + "/matters").findValuesAsText("type").contains("multi-agency-audit")) {
+      return;
+    }
+    String answers =
+        switch (last(base)) {
+          case "mk-together" -> "'audit-lead': 'Jo Reed'";
+          case "dudley" -> "'audit-of': 'child'";
+          default -> "'chosen-for': 'sample'";
+        };
+    answers += ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'";
+    String draft = anAudit(unit, base, title, "multi-agency-audit", answers);
+    List.of("/audit/subjects", "/audit/questions", "recordOnAudit")
+        .forEach(where -> all.put(where + ":reference", draft));
+    if (selfAssesses) {
+      String sent = anAudit(unit, base, title, "section-11-audit", "'assessments-due'");
+      answerAudit(unit, base + "/cases/" + sent, "self-assessments", agency, "self", all);
+    } else {
+      String sent = base + "/cases/" + anAudit(unit, base, title, "multi-agency-audit", answers);
+      unit.post(sent + "/audit/entries", "{'do': 'record-audit-subject', 'name': 'Sam Reed'}");
+      answerAudit(unit, sent, "returns", agency, "subject-1", all);
     }
   }
 
   /** The answers end with the name of the deadline. */
   private static String anAudit(
       CrawlUser unit, String base, String title, String register, String answers) {
-    return post(
-            unit,
+    return unit.post(
             base + "/matters/" + register,
-            "{'answers': {'title': '"
-                + title
-                + "', "
-                + answers
-                + ": '"
-                + TestClock.today().plusDays(30)
-                + "'}}")
+            "{'answers': {'title': '%s', %s: '%s'}}"
+                .formatted(title, answers, TestClock.today().plusDays(30)))
         .path("reference")
         .asText();
   }
@@ -987,18 +867,13 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       String agency,
       String subject,
       Map<String, String> all) {
-    post(
-        unit,
+    unit.post(
         audit + "/reviews/review-1/steps/" + step + "/requests",
         "{'do': 'request-returns', 'agencies': ['" + agency + "']}");
-    post(
-        unit,
+    unit.post(
         audit + "/audit/entries",
-        "{'do': 'send-audit-form', 'agency': '"
-            + agency
-            + "', 'subject': '"
-            + subject
-            + "', 'restUnavailable': true}");
+        "{'do': 'send-audit-form', 'agency': '%s', 'subject': '%s', 'restUnavailable': true}"
+            .formatted(agency, subject));
     all.put("subject", subject);
     all.put("/audit:reference", last(audit));
     List.of("getAudit", "saveAuditReportSection", "sendAuditReport")
@@ -1060,7 +935,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   private static JsonNode journal(CrawlUser unit, String aCase) {
     Map<String, String> version =
         Map.of(ApiVersionFallbacks.HEADER, ApiVersionFallbacks.NEWEST.toString());
-    return sent(unit, new CrawlRequest("", "GET", aCase + "/journal", "", "", version))
+    return unit.json(new CrawlRequest("", "GET", aCase + "/journal", "", "", version))
         .path("entries");
   }
 
@@ -1094,30 +969,20 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   static JsonNode get(CrawlUser user, String path) {
-    return sent(user, new CrawlRequest("", "GET", path, "", "", Map.of()));
+    return user.json(CrawlRequest.get("", path));
   }
 
   /** Adds an item with a paper and, if a body meets in public, books a meeting of it. */
   private static void ordinaryBusiness(
       CrawlUser unit, String base, String meeting, Map<String, String> all) {
     JsonNode items =
-        post(unit, meeting + "/business/entries", "{'do': 'add-item', 'title': 'An item'}")
+        unit.post(meeting + "/business/entries", "{'do': 'add-item', 'title': 'An item'}")
             .path("items");
     String item = items.get(items.size() - 1).path("item").asText();
     all.put("businessItem", item);
     all.put("recordMeetingBusiness:item", item);
-    String paper =
-        sent(
-                unit,
-                new CrawlRequest(
-                    "",
-                    "POST",
-                    meeting + "/business/" + item + "/papers?name=Note.txt",
-                    "application/octet-stream",
-                    "A note.",
-                    Map.of()))
-            .path("file")
-            .asText();
+    String papers = meeting + "/business/" + item + "/papers?name=Note.txt";
+    String paper = unit.json(CrawlRequest.upload(papers, "A note.")).path("file").asText();
     all.put("getPaperOfItem:file", paper);
     all.put("{businessItem}/papers:file", paper);
     for (String text :
@@ -1133,8 +998,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("put-motion:result", "carried");
     if (get(unit, base + "/bodies").findValuesAsText("body").contains(CanaryRoutes.PUBLIC_BODY)) {
       String call = "{'startsAt': '" + TestClock.today().plusDays(40) + "', 'mode': 'in-room'}";
-      JsonNode called =
-          post(unit, base + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings", call);
+      JsonNode called = unit.post(base + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings", call);
       for (String where : List.of("{meeting}/public", "searchPublicMeeting")) {
         all.put(where + ":body", CanaryRoutes.PUBLIC_BODY);
         all.put(where + ":meeting", called.path("meeting").asText());
@@ -1145,42 +1009,22 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   /** Attaches the terms of reference, so that the review has a document with its forms. */
   private static void attachTerms(CrawlUser user, String aCase, JsonNode review) {
     List<String> steps = review.path("steps").findValuesAsText("step");
+    String url = aCase + "/files?name=Terms.txt&document=review-terms&step=%s&review=%s";
     Stream.of("terms-drafted", "practice-terms", "dates-circulated")
         .filter(steps::contains)
         .findFirst()
-        .ifPresent(
-            step ->
-                sent(
-                    user,
-                    new CrawlRequest(
-                        "",
-                        "POST",
-                        aCase
-                            + "/files?name=Terms.txt&document=review-terms&step="
-                            + step
-                            + "&review="
-                            + review.path("review").asText(),
-                        "application/octet-stream",
-                        "The terms.",
-                        Map.of())));
+        .map(step -> url.formatted(step, review.path("review").asText()))
+        .ifPresent(path -> user.json(CrawlRequest.upload(path, "The terms.")));
   }
 
   /** Attaches a file to a case or a meeting. */
   private static JsonNode attached(CrawlUser user, String to) {
-    return sent(
-        user,
-        new CrawlRequest(
-            "",
-            "POST",
-            to + "/files?name=Note.txt",
-            "application/octet-stream",
-            "A note.",
-            Map.of()));
+    return user.json(CrawlRequest.upload(to + "/files?name=Note.txt", "A note."));
   }
 
   /** Makes a pack, which is generated in the background. */
   private static void packed(CrawlUser user, String packs) {
-    post(user, packs, "");
+    user.post(packs, "");
     Polling.until("the pack is built", () -> get(user, packs + "/1").path("pages").asInt() > 0);
   }
 
@@ -1199,32 +1043,13 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("comes", "no");
     all.put("link", "https://video.example.org/j/1");
     String entries = meeting + "/minutes/entries";
-    post(
-        unit,
+    unit.post(
         entries,
         "{'do': 'write-minutes', 'part': 'other-business', 'text': 'A note.', 'seen': '"
             + nothing
             + "'}");
     if (!get(unit, meeting + "/minutes").path("chairs").isEmpty()) {
-      post(unit, entries, "{'do': 'send-minutes'}");
-    }
-  }
-
-  static JsonNode post(CrawlUser user, String path, String json) {
-    return sent(
-        user,
-        new CrawlRequest("", "POST", path, "application/json", json.replace('\'', '"'), Map.of()));
-  }
-
-  private static JsonNode sent(CrawlUser user, CrawlRequest ask) {
-    CrawlResponse answer = ask.sendConfirming(user::send);
-    if (!answer.isSuccessful()) {
-      throw new IllegalStateException(ask + "\n" + answer);
-    }
-    try {
-      return JSON.readTree(answer.body());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      unit.post(entries, "{'do': 'send-minutes'}");
     }
   }
 }

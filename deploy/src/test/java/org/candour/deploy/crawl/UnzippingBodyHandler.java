@@ -1,7 +1,8 @@
 package org.candour.deploy.crawl;
 
+import static org.candour.deploy.launch.Unchecked.unchecked;
+
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
@@ -29,19 +30,16 @@ final class UnzippingBodyHandler {
 
   static BodyHandler<String> text() {
     return response ->
-        BodySubscribers.mapping(BodySubscribers.ofByteArray(), UnzippingBodyHandler::textOf);
+        BodySubscribers.mapping(
+            BodySubscribers.ofByteArray(), body -> unchecked(() -> textOf(body)));
   }
 
-  private static String textOf(byte[] content) {
+  private static String textOf(byte[] content) throws IOException {
     String plain = new String(content, StandardCharsets.UTF_8);
-    try {
-      if (plain.startsWith("PK\3\4")) {
-        return textOfArchive(content);
-      }
-      return plain.startsWith("%PDF-") ? textOfPdf(content) : plain;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (plain.startsWith("PK\3\4")) {
+      return textOfArchive(content);
     }
+    return plain.startsWith("%PDF-") ? textOfPdf(content) : plain;
   }
 
   private static String textOfArchive(byte[] archive) throws IOException {

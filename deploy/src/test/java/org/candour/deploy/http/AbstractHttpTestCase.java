@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.candour.deploy.launch.SharedService;
 import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.Tag;
@@ -66,50 +65,71 @@ abstract class AbstractHttpTestCase {
     return answer;
   }
 
+  /** Returns the API path of the new resource. */
+  static String created(RawHttpUser user, String path, String json) {
+    return path + "/" + last(done(user, path, json).header("Location").orElseThrow());
+  }
+
+  /** Adds an entry to the journal of the resource at this API path. */
+  static RawHttpResponse enter(RawHttpUser user, String resource, String json) {
+    return done(user, resource + "/entries", json);
+  }
+
+  /** Returns the path of the page for the resource at this API path. */
+  static String page(String resource) {
+    return resource
+        .replace("/partnerships/", "/p/")
+        .replaceFirst("/bodies/([^/]+)/meetings", "/meetings/$1");
+  }
+
   /** Refers a new case with this reason and returns the path of its page. */
   static String refer(RawHttpUser team, String reason) {
-    RawHttpResponse made =
-        done(
-            team,
-            MK + "/cases",
-            "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child',"
-                + " 'abuse': 'known', 'seriously-harmed': true}, 'answers': {'reason': '"
-                + reason
-                + "'}}");
-    return "/p/mk-together/cases/" + last(made.header("Location").orElseThrow());
+    return page(created(team, MK + "/cases", referral(reason)));
+  }
+
+  static String referral(String reason) {
+    return "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child',"
+        + " 'abuse': 'known', 'seriously-harmed': true}, 'answers': {'reason': '"
+        + reason
+        + "'}}";
+  }
+
+  /** Refers a child of whom only the name is known, and returns the API path of the case. */
+  static String child(RawHttpUser unit, String name) {
+    String referral =
+        "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child',"
+            + " 'subject-name': '%s'}, 'answers': {'reason': 'Injured.'}}";
+    return created(unit, MK + "/cases", referral.formatted(name));
+  }
+
+  /** Books a meeting of the body at this API path, and returns the meeting's. */
+  static String book(RawHttpUser unit, String body, int daysAhead) {
+    String call = "{'startsAt': '%s', 'mode': 'in-room'}";
+    return created(unit, body + "/meetings", call.formatted(TestClock.today().plusDays(daysAhead)));
+  }
+
+  /** Puts a case's step on an empty agenda, and returns the item's id. */
+  static String list(RawHttpUser unit, String meeting, String aCase, String step) {
+    String entry = "{'do': 'list-item', 'reference': '%s', 'review': 'review-1', 'step': '%s'}";
+    return enter(unit, meeting, entry.formatted(last(aCase), step))
+        .json()
+        .requiredAt("/items/0/item")
+        .asText();
   }
 
   /** Lists the case at a meeting tomorrow and returns the path of the item's page. */
   static String itemOf(RawHttpUser team, String aCase) {
-    String reference = last(aCase);
-    for (String step :
-        new String[] {
-          "threshold-agreement', 'answer': 'strategy-meeting", "referral-form", "begin"
-        }) {
-      done(
-          team,
-          MK + "/cases/" + reference + "/entries",
-          "{'do': 'do-step', 'review': 'review-1', 'step': '" + step + "'}");
-    }
-    RawHttpResponse called =
-        done(
-            team,
-            MK + "/bodies/lcrp/meetings",
-            "{'startsAt': '" + TestClock.today().plusDays(1) + "', 'mode': 'in-room'}");
-    String meeting = last(called.header("Location").orElseThrow());
-    RawHttpResponse listed =
-        done(
-            team,
-            MK + "/bodies/lcrp/meetings/" + meeting + "/entries",
-            "{'do': 'list-item', 'reference': '"
-                + reference
-                + "', 'review': 'review-1', 'step': 'recommendation'}");
-    return "/p/mk-together/meetings/lcrp/" + meeting + "/items/" + item(listed);
+    String meeting = prepareMeeting(team, aCase);
+    return page(meeting) + "/items/" + list(team, meeting, aCase, "recommendation");
   }
 
-  static String item(RawHttpResponse meeting) {
-    Matcher item = Pattern.compile("\"item\":\"([^\"]+)\"").matcher(meeting.body());
-    assertTrue(item.find(), meeting::toString);
-    return item.group(1);
+  /** Makes the case ready for the panel, and returns the API path of a meeting tomorrow. */
+  static String prepareMeeting(RawHttpUser team, String aCase) {
+    String entry = "{'do': 'do-step', 'review': 'review-1', 'step': '%s'}";
+    for (String step :
+        List.of("threshold-agreement', 'answer': 'strategy-meeting", "referral-form", "begin")) {
+      enter(team, MK + "/cases/" + last(aCase), entry.formatted(step));
+    }
+    return book(team, MK + "/bodies/lcrp", 1);
   }
 }

@@ -85,14 +85,10 @@ class AttacksIT extends AbstractHttpTestCase {
   /** Posts a form, as multipart if the endpoint accepts nothing else. */
   private static RawHttpResponse post(RawHttpUser caller, String path, String body) {
     RawHttpResponse plain = caller.postBody(path, body);
-    return plain.status() == 415
-        ? caller.send(
-            "POST " + path + " HTTP/1.1\nContent-Type: multipart/form-data; boundary=x",
-            "--x\r\nContent-Disposition: form-data; name=\"csrf\"\r\n\r\n"
-                + body.replaceAll(".*=", "")
-                + "\r\n--x\r\nContent-Disposition: form-data; name=\"files\"; filename=\"a.txt\""
-                + "\r\n\r\nA text.\r\n--x--\r\n")
-        : plain;
+    String parts =
+        RawHttpUser.parts("csrf", body.replaceAll(".*=", ""))
+            + RawHttpUser.filePart("a.txt", "A text.");
+    return plain.status() == 415 ? caller.postParts(path, parts + "\r\n--x--\r\n") : plain;
   }
 
   /** An unauthenticated user is redirected to sign in first, if the route requires sign-in. */
@@ -101,57 +97,18 @@ class AttacksIT extends AbstractHttpTestCase {
     assertFalse(answer.header("Set-Cookie").orElse("").startsWith("candour="), answer::toString);
   }
 
+  /** The path parameters for which a word will not do. */
   private static Map<String, String> anything() {
-    Map<String, String> parts = new HashMap<>();
-    parts.put("referral", "R-0000-0000");
-    for (String part :
-        List.of(
-            "reference",
-            "type",
-            "review",
-            "step",
-            "act",
-            "body",
-            "meeting",
-            "item",
-            "problem",
-            "callback",
-            "opened",
-            "secret",
-            "duty",
-            "agency",
-            "chapter",
-            "draft",
-            "file",
-            "paper",
-            "part",
-            "template",
-            "letter",
-            "action",
-            "guide",
-            "member",
-            "promise",
-            "register",
-            "document",
-            "businessItem",
-            "release",
-            "section",
-            "subject",
-            "learningItem",
-            "pastReview",
-            "period",
-            "table")) {
-      parts.put(part, "x");
-    }
-    parts.put("partnership", "mk-together");
-    parts.put("place", "1");
-    parts.put("number", "1");
-    parts.put("version", "1");
-    parts.put("appointment", "1");
-    parts.put("form", "attendance");
-    parts.put("spot", "1");
-    parts.put("contents", "reviews");
-    return parts;
+    return Map.of(
+        "referral", "R-0000-0000",
+        "partnership", "mk-together",
+        "place", "1",
+        "number", "1",
+        "version", "1",
+        "appointment", "1",
+        "form", "attendance",
+        "spot", "1",
+        "contents", "reviews");
   }
 
   // --- mass assignment ---
@@ -160,15 +117,8 @@ class AttacksIT extends AbstractHttpTestCase {
   void a_tenant_role_or_status_that_is_posted_is_refused_by_the_rest_api() {
     RawHttpUser team = businessUnit();
     for (String field : List.of("partnership", "tenant", "role", "status", "person", "recorded")) {
-      RawHttpResponse answer =
-          team.api(
-              "POST",
-              MK + "/cases",
-              "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child',"
-                  + " 'abuse': 'known', 'seriously-harmed': true},'answers': {'reason': 'A test.'},"
-                  + " '"
-                  + field
-                  + "': 'dudley'}");
+      String json = referral("A test.").replaceFirst("}$", ", '" + field + "': 'dudley'}");
+      RawHttpResponse answer = team.api("POST", MK + "/cases", json);
       assertEquals(400, answer.status(), field);
       assertTrue(
           answer.body().contains("“" + field + "” is not a recognised field"), answer::toString);
@@ -426,9 +376,9 @@ class AttacksIT extends AbstractHttpTestCase {
   @Test
   void expensive_requests_are_rate_limited() {
     RawHttpUser stockport = as("fiona-grant");
-    RawHttpResponse last = trial(stockport);
+    RawHttpResponse last = trial(stockport, "stockport");
     for (int i = 0; i < 12 && last.status() != 429; i++) {
-      last = trial(stockport);
+      last = trial(stockport, "stockport");
     }
     assertEquals(429, last.status(), last::toString);
     assertTrue(Integer.parseInt(last.header("Retry-After").orElse("0")) > 0, last::toString);
@@ -436,18 +386,9 @@ class AttacksIT extends AbstractHttpTestCase {
     assertEquals(200, trial(as("diane-whitlock"), "kent").status());
   }
 
-  private static RawHttpResponse trial(RawHttpUser stockport) {
-    return trial(stockport, "stockport");
-  }
-
   private static RawHttpResponse trial(RawHttpUser user, String partnership) {
-    return RawHttpResponse.send(
-        baseUrl(),
-        "POST /api/partnerships/"
-            + partnership
-            + "/frameworks/trial HTTP/1.1\nContent-Type: application/yaml\nAuthorization: Bearer "
-            + user.bearer(),
-        "partnership: x");
+    String request = "POST /api/partnerships/" + partnership + "/frameworks/trial";
+    return user.withToken(request, "\nContent-Type: application/yaml", "partnership: x");
   }
 
   // --- personal data in the logs ---

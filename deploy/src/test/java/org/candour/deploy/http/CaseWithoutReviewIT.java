@@ -15,9 +15,7 @@ class CaseWithoutReviewIT extends AbstractHttpTestCase {
          'answers': {'reason': 'A fall.'}, 'basis': 'report', 'happened': '%s', 'why': 'By phone.'}
         """
             .formatted(TestClock.today().minusDays(1));
-    String reference = last(done(team, MK + "/cases", referral).header("Location").orElseThrow());
-
-    assertSays(
-        200, "Open the review in this case again", team.get("/p/mk-together/cases/" + reference));
+    String aCase = page(created(team, MK + "/cases", referral));
+    assertSays(200, "Open the review in this case again", team.get(aCase));
   }
 }

@@ -1,9 +1,13 @@
 package org.candour.deploy.http;
 
+import static org.candour.deploy.http.AbstractHttpTestCase.created;
 import static org.candour.deploy.http.AbstractHttpTestCase.done;
-import static org.candour.deploy.http.AbstractHttpTestCase.last;
+import static org.candour.deploy.http.AbstractHttpTestCase.enter;
+import static org.candour.deploy.http.AbstractHttpTestCase.list;
+import static org.candour.deploy.http.AbstractHttpTestCase.page;
 
 import java.time.Duration;
+import java.time.Instant;
 import org.candour.deploy.launch.TestClock;
 
 /**
@@ -16,68 +20,36 @@ record DecidedCasePages(String aCase, String meeting, String item) {
 
   /** Creates the case in one partnership, answering every text question with this text. */
   static DecidedCasePages in(RawHttpUser dudley, String text) {
-    String then = TestClock.now().minus(Duration.ofDays(14)).toString();
-    String happened = "'basis': 'report', 'happened': '" + then + "'";
-    String w = "'" + text + "'";
-    RawHttpResponse made =
-        done(
-            dudley,
-            DUDLEY + "/cases",
-            "{'type': 'child-rapid-review', 'agency': 'icb', 'facts': {'abuse': 'known'},"
-                + " 'answers': {'why-refer': "
-                + w
-                + ", 'safeguarding-lead': "
-                + w
-                + ", 'lead-agrees': true},"
-                + happened
-                + "}");
-    String reference = last(made.header("Location").orElseThrow());
-    done(
-        dudley,
-        DUDLEY + "/cases/" + reference + "/entries",
-        "{'do': 'do-step', 'review': 'review-1', 'step': 'scoping-sent', 'answers':"
-            + " {'records-clause': true},"
-            + happened
-            + "}");
-    String body = DUDLEY + "/bodies/rapid-review-meeting/meetings";
-    String starts = TestClock.now().toString();
-    RawHttpResponse called = done(dudley, body, "{'startsAt': '" + starts + "', 'mode': 'remote'}");
-    String meeting = last(called.header("Location").orElseThrow());
-    String entries = body + "/" + meeting + "/entries";
-    done(
-        dudley,
-        entries,
-        "{'do': 'list-item', 'reference': '"
-            + reference
-            + "', 'review': 'review-1', 'step': 'rapid-review'}");
-    RawHttpResponse raw =
-        done(
-            dudley,
-            entries,
-            "{'do': 'arrive', 'person': 'marie-lennox', 'as': 'member', 'mode': 'remote', 'seat':"
-                + " 'local-authority', 'basis': 'report', 'happened': '"
-                + starts
-                + "'}");
-    done(
-        dudley,
-        entries,
-        "{'do': 'decide-item', 'item': '"
-            + AbstractHttpTestCase.item(raw)
-            + "', 'option': 'none', 'basis': 'report', 'happened': '"
-            + TestClock.now()
-            + "', 'answers': {'facts-reviewed': "
-            + w
-            + ", 'immediate-danger': false, 'immediate-action': "
-            + w
-            + ", 'improvement-potential': "
-            + w
-            + ", 'alternative-considered': "
-            + w
-            + ", 'template-agreed': true}}",
-        "If-Match",
-        raw.header("ETag").orElseThrow());
-    String page = "/p/dudley/meetings/rapid-review-meeting/" + meeting;
-    return new DecidedCasePages(
-        "/p/dudley/cases/" + reference, page, page + "/items/" + AbstractHttpTestCase.item(raw));
+    Instant then = TestClock.now().minus(Duration.ofDays(14));
+    String referral =
+        """
+        {'type': 'child-rapid-review', 'agency': 'icb', 'facts': {'abuse': 'known'},
+         'answers': {'why-refer': '%1$s', 'safeguarding-lead': '%1$s', 'lead-agrees': true},
+         'basis': 'report', 'happened': '%2$s'}""";
+    String aCase = created(dudley, DUDLEY + "/cases", referral.formatted(text, then));
+    String scoping =
+        """
+        {'do': 'do-step', 'review': 'review-1', 'step': 'scoping-sent',
+         'answers': {'records-clause': true}, 'basis': 'report', 'happened': '%s'}""";
+    enter(dudley, aCase, scoping.formatted(then));
+
+    Instant starts = TestClock.now();
+    String call = "{'startsAt': '" + starts + "', 'mode': 'remote'}";
+    String meeting = created(dudley, DUDLEY + "/bodies/rapid-review-meeting/meetings", call);
+    String item = list(dudley, meeting, aCase, "rapid-review");
+    String arrival =
+        """
+        {'do': 'arrive', 'person': 'marie-lennox', 'as': 'member', 'mode': 'remote',
+         'seat': 'local-authority', 'basis': 'report', 'happened': '%s'}""";
+    String tag = enter(dudley, meeting, arrival.formatted(starts)).header("ETag").orElseThrow();
+    String decision =
+        """
+        {'do': 'decide-item', 'item': '%1$s', 'option': 'none', 'basis': 'report',
+         'happened': '%2$s', 'answers': {'facts-reviewed': '%3$s', 'immediate-danger': false,
+         'immediate-action': '%3$s', 'improvement-potential': '%3$s',
+         'alternative-considered': '%3$s', 'template-agreed': true}}"""
+            .formatted(item, TestClock.now(), text);
+    done(dudley, meeting + "/entries", decision, "If-Match", tag);
+    return new DecidedCasePages(page(aCase), page(meeting), page(meeting) + "/items/" + item);
   }
 }

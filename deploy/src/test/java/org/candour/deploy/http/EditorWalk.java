@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.deploy.launch.Http;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -146,7 +147,7 @@ final class EditorWalk {
     List<String> fields = filler.fill(form, Optional.of(button));
     String action = action(button);
     if (!form.attr("method").equalsIgnoreCase("post")) {
-      String url = action.replaceFirst("[?].*", "") + "?" + RawHttpUser.form(fields);
+      String url = action.replaceFirst("[?].*", "") + "?" + Http.encode(fields);
       return Optional.of(show(url, user.get(url), "GET " + url));
     }
     String request = "POST " + action + " " + summary(fields);
@@ -154,12 +155,9 @@ final class EditorWalk {
         show(
             action,
             form.attr("enctype").startsWith("multipart")
-                ? user.send(
-                    "POST "
-                        + action
-                        + " HTTP/1.1\nContent-Type: multipart/form-data; boundary=next-part",
-                    multipart(fields))
-                : user.postBody(action, RawHttpUser.form(fields)),
+                ? user.postParts(
+                    action, RawHttpUser.parts(fields.toArray(String[]::new)) + "--x--\r\n")
+                : user.postBody(action, Http.encode(fields)),
             request);
     if (!draft.wasSaved()) {
       return Optional.of(page);
@@ -224,18 +222,6 @@ final class EditorWalk {
             .replaceAll("=[^&]*", "")
         + " "
         + keys;
-  }
-
-  private static String multipart(List<String> fields) {
-    StringBuilder body = new StringBuilder();
-    for (int i = 0; i < fields.size(); i += 2) {
-      body.append("--next-part\r\nContent-Disposition: form-data; name=\"")
-          .append(fields.get(i))
-          .append("\"\r\n\r\n")
-          .append(fields.get(i + 1))
-          .append("\r\n");
-    }
-    return body + "--next-part--\r\n";
   }
 
   private static String summary(List<String> fields) {

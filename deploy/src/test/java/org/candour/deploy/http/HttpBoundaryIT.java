@@ -81,18 +81,8 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
       })
   void below_api_it_is_answered_with_a_problem(
       String method, String path, String header, int status) {
-    RawHttpUser team = businessUnit();
-    RawHttpResponse answer =
-        RawHttpResponse.send(
-            baseUrl(),
-            method
-                + " "
-                + path
-                + " HTTP/1.1\n"
-                + header
-                + "\nAuthorization: Bearer "
-                + team.bearer(),
-            method.equals("POST") ? "a=%zz" : "");
+    String body = method.equals("POST") ? "a=%zz" : "";
+    RawHttpResponse answer = businessUnit().withToken(method + " " + path, "\n" + header, body);
     assertEquals(status, answer.status(), answer::toString);
     assertEquals(Optional.of("application/problem+json"), answer.header("Content-Type"));
     assertTrue(answer.body().contains("\"status\":" + status), answer::toString);
@@ -111,12 +101,8 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
         "GET | /application.wadl | Accept: */* | 404"
       })
   void elsewhere_it_is_answered_with_a_page(String method, String path, String header, int status) {
-    RawHttpResponse answer =
-        businessUnit()
-            .send(
-                method + " " + path + " HTTP/1.1\n" + header,
-                method.equals("POST") ? "csrf=%zz" : "");
-    assertPage(status, answer);
+    String body = method.equals("POST") ? "csrf=%zz" : "";
+    assertPage(status, businessUnit().send(method + " " + path + " HTTP/1.1\n" + header, body));
   }
 
   @ParameterizedTest
@@ -146,8 +132,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
   @Test
   void request_input_is_never_echoed() {
     for (String path : new String[] {"/", "/sign-in", "/api/openapi"}) {
-      RawHttpResponse answer = raw("TRACE " + path + " HTTP/1.1\nX-Mine: told-back");
-      assertEquals(405, answer.status(), answer::toString);
+      RawHttpResponse answer = raw("TRACE " + path + " HTTP/1.1\nX-Mine: told-back").expect(405);
       assertFalse(answer.toString().contains("told-back"), answer::toString);
     }
   }
@@ -163,8 +148,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
         "/api/%c0%ae"
       })
   void a_path_traversal_is_rejected(String path) {
-    RawHttpResponse answer = raw("GET " + path + " HTTP/1.1");
-    assertEquals(400, answer.status(), answer::toString);
+    RawHttpResponse answer = raw("GET " + path + " HTTP/1.1").expect(400);
     assertEquals("", answer.body());
   }
 
@@ -201,26 +185,20 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
 
   /** Sends the first 9 kB of a multipart form. The service reads 8 kB before it can respond. */
   private static RawHttpResponse sendTruncatedUpload(
-      RawHttpUser caller, String aCase, String head, String... fields) {
-    String part = "--x\r\nContent-Disposition: form-data; name=\"";
-    StringBuilder body = new StringBuilder();
-    for (int i = 0; i < fields.length; i += 2) {
-      body.append(part).append(fields[i]).append("\"\r\n\r\n").append(fields[i + 1]).append("\r\n");
-    }
-    return caller.send(
-        "POST " + aCase + "/files HTTP/1.1\nContent-Type: multipart/form-data; boundary=x" + head,
-        body + part + "files\"; filename=\"Film.pdf\"\r\n\r\n%PDF" + " ".repeat(9 * 1024));
+      RawHttpUser caller, String aCase, String parts, String... headers) {
+    String film = RawHttpUser.filePart("Film.pdf", "%PDF" + " ".repeat(9 * 1024));
+    return caller.postParts(aCase + "/files", parts + film, headers);
   }
 
   @Test
   void files_that_are_too_large_together_are_answered_with_a_page_that_can_be_used() {
     RawHttpUser team = businessUnit();
     String aCase = refer(team, "There is a film of it.");
-    String length = "\nContent-Length: " + (5L << 30);
+    String[] length = {"Content-Length", Long.toString(5L << 30)};
     team.get(aCase + "/files");
     String to = "review-1/referral";
     RawHttpResponse answer =
-        sendTruncatedUpload(team, aCase, length, "csrf", team.token(), "to", to);
+        sendTruncatedUpload(team, aCase, RawHttpUser.parts("csrf", team.token(), "to", to), length);
     assertSays(422, "The selected files must total less than 4 GB", answer);
     assertFalse(answer.body().contains("name=\"csrf\" value=\"\""), answer::toString);
     assertTrue(answer.body().contains("value=\"" + to + "\" selected"), answer::toString);
@@ -232,7 +210,8 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
     String aCase = refer(team, "A test.");
     team.get(aCase);
     assertEquals(303, team.post("/sign-out").status());
-    RawHttpResponse answer = sendTruncatedUpload(team, aCase, "", "csrf", team.token());
+    RawHttpResponse answer =
+        sendTruncatedUpload(team, aCase, RawHttpUser.parts("csrf", team.token()));
     assertEquals(Optional.of("/session-ended?form=lost"), answer.header("Location"));
   }
 
@@ -287,17 +266,11 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
   @Test
   void a_case_is_not_known_in_the_future_and_a_meeting_needs_a_framework() {
     RawHttpUser team = businessUnit();
-    String reference = refer(team, "A test.").replaceAll(".*/", "");
-    RawHttpResponse future =
-        team.api("GET", "/partnerships/mk-together/cases/" + reference + "?knownAt=2149-01-01", "");
+    String knownAt = MK + "/cases/" + last(refer(team, "A test.")) + "?knownAt=";
+    RawHttpResponse future = team.api("GET", knownAt + "2149-01-01", "");
     assertEquals(400, future.status(), future::toString);
     assertTrue(future.body().contains("\"field\":\"knownAt\""), future::toString);
-    RawHttpResponse today =
-        team.api(
-            "GET",
-            "/partnerships/mk-together/cases/" + reference + "?knownAt=" + TestClock.today(),
-            "");
-    assertEquals(200, today.status(), today::toString);
+    team.api("GET", knownAt + TestClock.today(), "").expect(200);
     RawHttpResponse early =
         team.api(
             "POST",
@@ -341,8 +314,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
   @Test
   void a_redirect_is_a_path_whatever_host_the_request_claims() {
     for (String path : new String[] {"/", "/p/mk-together/work", "/p/mk-together/cases"}) {
-      RawHttpResponse answer = raw("GET " + path + " HTTP/1.1\nHost: " + EVIL);
-      assertEquals(303, answer.status(), answer::toString);
+      RawHttpResponse answer = raw("GET " + path + " HTTP/1.1\nHost: " + EVIL).expect(303);
       assertTrue(answer.header("Location").orElse("").startsWith("/sign-in"), answer::toString);
     }
     RawHttpResponse signedIn =

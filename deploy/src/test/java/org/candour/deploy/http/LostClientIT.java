@@ -40,17 +40,8 @@ class LostClientIT extends AbstractHttpTestCase {
     leaveWhileSending("/api" + files + "?name=Cut.txt", "application/octet-stream" + bearer, LARGE);
     leaveWhileSending(
         aCase + "/files",
-        "multipart/form-data; boundary=part" + team.cookieHeader(),
-        String.join(
-            "\r\n",
-            "--part",
-            "Content-Disposition: form-data; name=\"csrf\"",
-            "",
-            team.token(),
-            "--part",
-            "Content-Disposition: form-data; name=\"files\"; filename=\"Cut.txt\"",
-            "",
-            LARGE));
+        "multipart/form-data; boundary=x" + team.cookieHeader(),
+        RawHttpUser.parts("csrf", team.token()) + RawHttpUser.filePart("Cut.txt", LARGE));
     assertNoErrorIsLogged();
     assertThat(team.api("GET", files, "").body()).contains("[]").doesNotContain("Cut.txt");
   }
@@ -58,15 +49,9 @@ class LostClientIT extends AbstractHttpTestCase {
   @Test
   void during_a_download_causes_no_error() throws IOException {
     String files = "/api" + MK + "/cases/" + last(refer(team, "A download is cut off.")) + "/files";
+    String type = "\nContent-Type: application/octet-stream";
     RawHttpResponse attached =
-        RawHttpResponse.send(
-            baseUrl(),
-            "POST "
-                + files
-                + "?name=Long.txt HTTP/1.1\nContent-Type: application/octet-stream"
-                + bearer,
-            LARGE);
-    assertThat(attached.status()).as(attached::toString).isEqualTo(201);
+        team.withToken("POST " + files + "?name=Long.txt", type, LARGE).expect(201);
     String file = URI.create(attached.header("Location").orElseThrow()).getPath();
     try (Socket socket = send("GET " + file + " HTTP/1.1" + bearer, "")) {
       assertThat(socket.getInputStream().readNBytes(12)).asString(UTF_8).isEqualTo("HTTP/1.1 200");

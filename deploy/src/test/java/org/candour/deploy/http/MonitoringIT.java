@@ -1,16 +1,13 @@
 package org.candour.deploy.http;
 
+import static org.candour.deploy.launch.Unchecked.unchecked;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import org.candour.deploy.launch.Http;
 import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.SharedService;
 import org.hawkular.agent.prometheus.text.TextPrometheusMetricDataParser;
@@ -32,7 +29,6 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The operator")
 class MonitoringIT extends AbstractHttpTestCase {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final String REQUESTS = "candour_request_duration_seconds";
 
   @Test
@@ -103,12 +99,8 @@ class MonitoringIT extends AbstractHttpTestCase {
         .toList();
   }
 
-  private static String scraped() throws IOException, InterruptedException {
-    HttpResponse<String> answer =
-        HttpClient.newHttpClient()
-            .send(
-                HttpRequest.newBuilder(SharedService.get().metrics()).build(),
-                HttpResponse.BodyHandlers.ofString());
+  private static String scraped() {
+    HttpResponse<String> answer = Http.get(SharedService.get().metrics());
     assertEquals(200, answer.statusCode());
     return answer.body();
   }
@@ -143,21 +135,9 @@ class MonitoringIT extends AbstractHttpTestCase {
   /** Returns the log lines of a request. Each line is a JSON object. */
   private static List<JsonNode> logged(String id) {
     Path log = SharedService.get().home().resolve("server/server.0.log");
-    try (Stream<String> lines = Files.lines(log)) {
-      return lines
-          .map(MonitoringIT::json)
-          .filter(line -> line.path("request").asText().equals(id))
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static JsonNode json(String line) {
-    try {
-      return JSON.readTree(line);
-    } catch (IOException e) {
-      throw new UncheckedIOException(line, e);
-    }
+    return unchecked(() -> Files.readAllLines(log)).stream()
+        .map(Http::json)
+        .filter(line -> line.path("request").asText().equals(id))
+        .toList();
   }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.deploy.launch.DatabaseClient;
+import org.candour.deploy.launch.Http;
 import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.SharedService;
 import org.jsoup.Jsoup;
@@ -65,7 +66,7 @@ class OverloadIT extends AbstractHttpTestCase {
       assertThat(saved.status()).as(saved.toString()).isEqualTo(303);
       assertSays(200, "Sam Reed", unit.get(saved.header("Location").orElseThrow()));
       assertPage(200, neighbour.get("/p/dudley/meetings"));
-      assertThat(unit.get("/static/app.js").status()).isEqualTo(200);
+      unit.get("/static/app.js").expect(200);
       assertThat(raw("GET /health/ready HTTP/1.1").status()).isEqualTo(200);
     } finally {
       database.query("kill query " + lock);
@@ -100,7 +101,7 @@ class OverloadIT extends AbstractHttpTestCase {
   private static String changedForm(RawHttpResponse page) {
     FormElement form = (FormElement) Jsoup.parse(page.body()).expectFirst("form.app-form");
     form.expectFirst("[name=" + NAME + "]").val("Sam Reed");
-    return RawHttpUser.form(
+    return Http.encode(
         form.formData().stream().flatMap(field -> Stream.of(field.key(), field.value())).toList());
   }
 }

@@ -1,5 +1,8 @@
 package org.candour.deploy.http;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -9,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.candour.deploy.launch.Http;
 
 /**
  * The response to a request written directly to a socket, because HTTP libraries refuse to send
@@ -89,6 +93,15 @@ record RawHttpResponse(int status, List<String> headers, String body) {
       at = size == 0 ? chunks.length() : end + 2 + size + 2;
     }
     return whole.toString();
+  }
+
+  RawHttpResponse expect(int expected) {
+    assertEquals(expected, status, this::toString);
+    return this;
+  }
+
+  JsonNode json() {
+    return Http.json(body);
   }
 
   /** Returns the first header with this name. */

@@ -3,8 +3,6 @@ package org.candour.deploy.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.deploy.launch.Http;
 import org.candour.deploy.launch.Polling;
 
 /**
@@ -85,7 +84,7 @@ final class RawHttpUser {
   RawHttpResponse post(String path, String... fields) {
     List<String> all = new ArrayList<>(List.of("csrf", token));
     all.addAll(List.of(fields));
-    return postBody(path, form(all));
+    return postBody(path, Http.encode(all));
   }
 
   /** Posts this exact form body. */
@@ -101,15 +100,30 @@ final class RawHttpUser {
   /** Sends a REST API request as the same user. */
   RawHttpResponse api(String method, String path, String json, String... headers) {
     String type = json.isEmpty() ? "" : "\nContent-Type: application/json";
-    return exchange(
-        method
-            + " /api"
-            + path
-            + " HTTP/1.1\nAuthorization: Bearer "
-            + bearer()
-            + type
-            + lines(headers),
-        json.replace('\'', '"'));
+    return withToken(method + " /api" + path, type + lines(headers), json.replace('\'', '"'));
+  }
+
+  /** Sends this exact body with the bearer token. Each header begins with a line break. */
+  RawHttpResponse withToken(String request, String headers, String body) {
+    return exchange(request + " HTTP/1.1\nAuthorization: Bearer " + bearer + headers, body);
+  }
+
+  /** Posts a multipart body whose boundary is x. */
+  RawHttpResponse postParts(String path, String body, String... headers) {
+    String type = "\nContent-Type: multipart/form-data; boundary=x";
+    return send("POST " + path + " HTTP/1.1" + type + lines(headers), body);
+  }
+
+  /** Returns a part for each name and value. */
+  static String parts(String... fields) {
+    String part = "--x\r\nContent-Disposition: form-data; name=\"%s\"\r\n\r\n%s\r\n";
+    return part.repeat(fields.length / 2).formatted((Object[]) fields);
+  }
+
+  /** Returns a file's part, without an end. */
+  static String filePart(String name, String content) {
+    return "--x\r\nContent-Disposition: form-data; name=\"files\"; filename=\"%s\"\r\n\r\n%s"
+        .formatted(name, content);
   }
 
   /** Returns the line to append to a request's head, or nothing if there are no cookies. */
@@ -132,21 +146,6 @@ final class RawHttpUser {
 
   String token() {
     return token;
-  }
-
-  static String form(List<String> namesAndValues) {
-    StringBuilder form = new StringBuilder();
-    for (int i = 0; i < namesAndValues.size(); i += 2) {
-      form.append(form.isEmpty() ? "" : "&")
-          .append(encoded(namesAndValues.get(i)))
-          .append('=')
-          .append(encoded(namesAndValues.get(i + 1)));
-    }
-    return form.toString();
-  }
-
-  private static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
   private static String lines(String... headers) {

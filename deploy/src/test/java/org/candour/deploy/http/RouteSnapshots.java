@@ -1,7 +1,7 @@
 package org.candour.deploy.http;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import static org.candour.deploy.launch.Unchecked.unchecked;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,10 +38,7 @@ public final class RouteSnapshots {
   }
 
   private static Stream<String> lines(String snapshot) {
-    try {
-      return Files.readAllLines(Path.of("src/test/resources/routes", snapshot)).stream();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Path file = Path.of("src/test/resources/routes", snapshot);
+    return unchecked(() -> Files.readAllLines(file)).stream();
   }
 }

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.api.common.json.ApiVersionFallbacks;
+import org.candour.deploy.launch.Http;
 import org.candour.deploy.launch.TestClock;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -93,7 +94,7 @@ class SameRulesIT extends AbstractHttpTestCase {
         .forEach(input -> fields.addAll(List.of(input.attr("name"), input.val())));
 
     assertThat(refused.select("#confirm-matches").attr("action")).isEqualTo(url);
-    assertThat(unit.postBody(url, RawHttpUser.form(fields)).status()).isEqualTo(303);
+    assertThat(unit.postBody(url, Http.encode(fields)).status()).isEqualTo(303);
   }
 
   private static List<Refusal> onDuty() {
@@ -104,13 +105,8 @@ class SameRulesIT extends AbstractHttpTestCase {
             "Enter what was done and where the evidence",
             Binds.CURRENT_VERSION,
             () -> unit.post(page(duty), "note", ""),
-            version ->
-                unit.api(
-                    "POST",
-                    duty + "/entries",
-                    "{'do': 'do-duty', 'basis': 'report', 'happened': '2025-06-02'}",
-                    ApiVersionFallbacks.HEADER,
-                    version)));
+            untagged(
+                unit, duty, "{'do': 'do-duty', 'basis': 'report', 'happened': '2025-06-02'}")));
   }
 
   private static List<Refusal> atMeeting() {
@@ -120,10 +116,7 @@ class SameRulesIT extends AbstractHttpTestCase {
     String meeting = listed.meeting();
     String item = listed.item();
     RawHttpUser school = as("joanna-reeve");
-    done(
-        unit,
-        record + "/entries",
-        "{'do': 'name-agencies', 'review': 'review-1', 'agencies': ['org-1']}");
+    enter(unit, record, "{'do': 'name-agencies', 'review': 'review-1', 'agencies': ['org-1']}");
     for (String step : List.of("national-notification", "summaries-requested")) {
       done(
           unit,
@@ -178,22 +171,11 @@ class SameRulesIT extends AbstractHttpTestCase {
         'seriously-harmed': true, 'place': 'our-area', 'normally-resident': true, 'looked-after': false},
         'answers': {'what-happened': 'Injured.', 'initial-assessment': 'Serious.', 'national-reference': 'NP-1'}}"""
                   .formatted(day, child));
-      String meeting =
-          created(
-              unit,
-              KENT + "/bodies/rapid-review-group/meetings",
-              "{'startsAt': '" + TestClock.today() + "', 'mode': 'in-room'}");
-      String item =
-          AbstractHttpTestCase.item(
-              done(
-                  unit,
-                  meeting + "/entries",
-                  "{'do': 'list-item', 'reference': '"
-                      + last(record)
-                      + "', 'review': 'review-1', 'step': 'decision'}"));
-      done(
+      String meeting = book(unit, KENT + "/bodies/rapid-review-group", 0);
+      String item = list(unit, meeting, record, "decision");
+      enter(
           unit,
-          meeting + "/entries",
+          meeting,
           "{'do': 'arrive', 'person': 'amara-cole', 'seat': 'local-authority', 'as': 'member', 'mode': 'in-room'}");
       return new AtMeeting(record, meeting, item);
     }
@@ -208,9 +190,9 @@ class SameRulesIT extends AbstractHttpTestCase {
         unit,
         record + "/access/entries",
         "{'do': 'declare', 'person': 'amara-cole', 'declarations': ['no-conflict', 'confidentiality']}");
-    done(
+    enter(
         unit,
-        record + "/entries",
+        record,
         "{'do': 'name-agencies', 'review': 'review-1', 'agencies': ['county-council']}");
     for (String step :
         List.of(
@@ -223,7 +205,7 @@ class SameRulesIT extends AbstractHttpTestCase {
           record + "/entries",
           "{'do': 'do-step', 'review': 'review-1', 'basis': 'report', 'step': '" + step + "}");
     }
-    done(unit, listed.meeting() + "/entries", "{'do': 'take-chair', 'person': 'amara-cole'}");
+    enter(unit, listed.meeting(), "{'do': 'take-chair', 'person': 'amara-cole'}");
     String texts =
         Stream.of(
                 "reasons national-review-reasons children-safe case-facts agencies-involved agencies-missing who-decided learning more-learning action-taken recommendations"
@@ -248,10 +230,7 @@ class SameRulesIT extends AbstractHttpTestCase {
                     + "'other-reviews': 'none'}, 'votes': [{'person': 'amara-cole', 'seat': 'local-authority', 'ballot': 'aye'}]}")
             .apply(RELEASED);
     assertThat(decided.status()).as(decided.body()).isEqualTo(200);
-    done(
-        scrutineer,
-        record + "/entries",
-        "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why?'}");
+    enter(scrutineer, record, "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why?'}");
     RawHttpUser chair = as("amara-cole");
     String report = record + "/reviews/review-1/report";
     return List.of(
@@ -273,13 +252,7 @@ class SameRulesIT extends AbstractHttpTestCase {
             "challenge before you send the report",
             Binds.CURRENT_VERSION,
             () -> unit.post(page(report), "do", "submit", "chair", "amara-cole"),
-            version ->
-                unit.api(
-                    "POST",
-                    report + "/entries",
-                    "{'do': 'submit-report', 'chair': 'amara-cole'}",
-                    ApiVersionFallbacks.HEADER,
-                    version)));
+            untagged(unit, report, "{'do': 'submit-report', 'chair': 'amara-cole'}")));
   }
 
   private static List<Refusal> inCase() {
@@ -327,30 +300,13 @@ class SameRulesIT extends AbstractHttpTestCase {
 
   private static List<Refusal> inPublic() {
     RawHttpUser unit = businessUnit();
-    String meeting =
-        created(
-            unit,
-            MK + "/bodies/csp/meetings",
-            "{'startsAt': '" + TestClock.today().plusDays(300) + "', 'mode': 'in-room'}");
+    String meeting = book(unit, MK + "/bodies/csp", 300);
     return List.of(
         new Refusal(
             "A second person must confirm",
             Binds.CURRENT_VERSION,
             () -> unit.post(page(meeting) + "/public", "do", "publish"),
             entry(unit, meeting + "/business", "{'do': 'publish-meeting'}")));
-  }
-
-  private static String child(RawHttpUser unit, String name) {
-    return created(
-        unit,
-        MK + "/cases",
-        "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'subject-name': '"
-            + name
-            + "'}, 'answers': {'reason': 'Injured.'}}");
-  }
-
-  private static String created(RawHttpUser user, String path, String json) {
-    return path + "/" + last(done(user, path, json).header("Location").orElseThrow());
   }
 
   private static Function<String, RawHttpResponse> entry(
@@ -366,9 +322,10 @@ class SameRulesIT extends AbstractHttpTestCase {
             user.api("GET", resource, "").header("ETag").orElseThrow());
   }
 
-  private static String page(String resource) {
-    return resource
-        .replace("/partnerships/", "/p/")
-        .replaceFirst("/bodies/([^/]+)/meetings", "/meetings/$1");
+  /** The same without {@code If-Match}. */
+  private static Function<String, RawHttpResponse> untagged(
+      RawHttpUser user, String resource, String json) {
+    return version ->
+        user.api("POST", resource + "/entries", json, ApiVersionFallbacks.HEADER, version);
   }
 }

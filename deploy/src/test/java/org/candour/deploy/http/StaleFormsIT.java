@@ -2,13 +2,11 @@ package org.candour.deploy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.deploy.launch.Http;
 import org.candour.deploy.launch.TestClock;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
@@ -26,15 +24,7 @@ class StaleFormsIT extends AbstractHttpTestCase {
 
   @Test
   void does_not_undo_a_change_to_a_meeting_or_a_case() {
-    String meeting =
-        "/p/mk-together/meetings/lcrp/"
-            + last(
-                done(
-                        unit,
-                        MK + "/bodies/lcrp/meetings",
-                        "{'startsAt': '" + TestClock.today() + "', 'mode': 'in-room'}")
-                    .header("Location")
-                    .orElseThrow());
+    String meeting = page(book(unit, MK + "/bodies/lcrp", 0));
 
     assertKept(meeting, "where-owen-pritchard", "room");
     assertKept(meeting, "link", "https://meet.example.org/changed");
@@ -44,13 +34,9 @@ class StaleFormsIT extends AbstractHttpTestCase {
   @Test
   void does_not_undo_a_change_to_an_organisation_or_an_audit() {
     String name = "School " + UUID.randomUUID();
+    String school = "{'do': 'add-organisation', 'agency': 'education', 'name': '%s'}";
     String organisation =
-        done(
-                unit,
-                MK + "/organisations/entries",
-                "{'do': 'add-organisation', 'agency': 'education', 'name': '" + name + "'}")
-            .body()
-            .replaceFirst("(?s).*?\"id\":\"([^\"]+)\".*", "$1");
+        enter(unit, MK + "/organisations", school.formatted(name)).json().path("id").asText();
 
     assertKept(
         "/p/mk-together/organisations/details?organisation=" + organisation,
@@ -102,15 +88,11 @@ class StaleFormsIT extends AbstractHttpTestCase {
   }
 
   private String newAuditQuestions() {
+    String answers =
+        "{'answers': {'title': 'Invented', 'assessments-due': '%s'}}"
+            .formatted(TestClock.today().plusDays(9));
     String audit =
-        done(
-                unit,
-                MK + "/matters/section-11-audit",
-                "{'answers': {'title': 'Invented', 'assessments-due': '"
-                    + TestClock.today().plusDays(9)
-                    + "'}}")
-            .body()
-            .replaceFirst("(?s).*?\"reference\":\"([^\"]+)\".*", "$1");
+        done(unit, MK + "/matters/section-11-audit", answers).json().path("reference").asText();
     return "/p/mk-together/cases/" + audit + "/audit/questions";
   }
 
@@ -156,14 +138,9 @@ class StaleFormsIT extends AbstractHttpTestCase {
                     .limit(1)
                     .map(button -> Map.entry(button.attr("name"), button.val())))
             .filter(field -> !changes.containsKey(field.getKey()));
-    return unit.postBody(
-        form.attr("action"),
+    Stream<String> fields =
         Stream.concat(untouched, changes.entrySet().stream())
-            .map(
-                field ->
-                    field.getKey()
-                        + "="
-                        + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
-            .collect(Collectors.joining("&")));
+            .flatMap(field -> Stream.of(field.getKey(), field.getValue()));
+    return unit.postBody(form.attr("action"), Http.encode(fields.toList()));
   }
 }

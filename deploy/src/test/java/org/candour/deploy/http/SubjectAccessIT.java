@@ -15,7 +15,7 @@ class SubjectAccessIT extends AbstractHttpTestCase {
   @Test
   void leads_from_the_search_to_both_downloads() {
     RawHttpUser team = businessUnit().waitingForRateLimits();
-    assertThat(team.get(PAGE).status()).isEqualTo(200);
+    team.get(PAGE).expect(200);
     assertThat(team.post(PAGE, "names", "").body()).contains("Enter at least one name");
     assertThat(team.post(PAGE, "names", "tom ferris").body())
         .contains("Roles and contact details of Tom Ferris", "conflict of interest");
@@ -52,19 +52,16 @@ class SubjectAccessIT extends AbstractHttpTestCase {
     String selection =
         "{'names': ['Tom Ferris'], 'records': [{'id': '" + PERSON + "', 'include': 'whole'}]";
 
-    assertThat(team.api("POST", API + "/redacted-bundle", selection + ", 'redact': []}").status())
-        .isEqualTo(200);
+    team.api("POST", API + "/redacted-bundle", selection + ", 'redact': []}").expect(200);
     String unknown = ", 'redact': [], 'disclose': [{'id': 'unknown', 'reason': 'consent'}]}";
-    assertThat(team.api("POST", API + "/redacted-bundle", selection + unknown).status())
-        .isEqualTo(400);
+    team.api("POST", API + "/redacted-bundle", selection + unknown).expect(400);
   }
 
   @Test
   void is_not_found_outside_the_business_unit() {
     RawHttpUser member = as("helen-marsh");
 
-    assertThat(member.get(PAGE).status()).isEqualTo(404);
-    assertThat(member.api("POST", API + "/search", "{'names': ['Tom Ferris']}").status())
-        .isEqualTo(404);
+    member.get(PAGE).expect(404);
+    member.api("POST", API + "/search", "{'names': ['Tom Ferris']}").expect(404);
   }
 }

@@ -3,15 +3,10 @@ package org.candour.deploy.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.stream.Stream;
 
 /** The draft that a random walk edits, read and restored through the REST API. */
 final class WalkedDraft implements AutoCloseable {
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   private final RawHttpUser user;
   private final String drafts;
   private final String id;
@@ -30,11 +25,7 @@ final class WalkedDraft implements AutoCloseable {
 
   private static JsonNode parse(RawHttpResponse response) {
     assertThat(response.status()).as(response.toString()).isBetween(200, 201);
-    try {
-      return JSON.readTree(response.body());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return response.json();
   }
 
   private Stream<JsonNode> all() {

@@ -34,6 +34,17 @@ public record CommandRun(int exitCode, String output) {
     }
   }
 
+  /** Runs it with this text as its input. */
+  public static CommandRun of(ProcessBuilder command, String input)
+      throws IOException, InterruptedException {
+    Path file = Files.writeString(Files.createTempFile("candour-input", ".txt"), input);
+    try {
+      return of(command.redirectInput(file.toFile()));
+    } finally {
+      Files.delete(file);
+    }
+  }
+
   /** Fails unless it exited with this code and printed these phrases, without a stack trace. */
   public void expect(int expectedCode, String... phrases) {
     assertThat(exitCode).as(output).isEqualTo(expectedCode);

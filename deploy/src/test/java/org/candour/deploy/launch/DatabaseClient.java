@@ -1,7 +1,5 @@
 package org.candour.deploy.launch;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
@@ -13,23 +11,23 @@ public record DatabaseClient(Path home) {
 
   /** Executes a statement and returns its output. */
   public String query(String statement) {
-    Path programs = Path.of(System.getProperty("candour.test.dist"), "mariadb/bin/mariadb");
-    try {
-      Process client =
-          new ProcessBuilder(
-                  programs.toAbsolutePath().toString(),
-                  "--no-defaults",
-                  "--skip-ssl",
-                  "--skip-column-names",
-                  "--socket=server.sock",
-                  "--user=" + System.getProperty("user.name"),
-                  "--execute=" + statement)
-              .directory(home.resolve("database/data").toFile())
-              .redirectErrorStream(true)
-              .start();
-      return new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    ProcessBuilder client = command();
+    client.command().add("--execute=" + statement);
+    byte[] output = Unchecked.unchecked(() -> client.start().getInputStream().readAllBytes());
+    return new String(output, StandardCharsets.UTF_8).strip();
+  }
+
+  /** Returns the client's command, which reads statements from its input. */
+  public ProcessBuilder command() {
+    Path program = Path.of(System.getProperty("candour.test.dist"), "mariadb/bin/mariadb");
+    return new ProcessBuilder(
+            program.toAbsolutePath().toString(),
+            "--no-defaults",
+            "--skip-ssl",
+            "--skip-column-names",
+            "--socket=server.sock",
+            "--user=" + System.getProperty("user.name"))
+        .directory(home.resolve("database/data").toFile())
+        .redirectErrorStream(true);
   }
 }

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.deploy.api.TestApiClient;
 
 /** A client for the demo's sign-in page: the users it lists and the token it issues to each. */
 public record DemoSignInClient(HttpClient http, URI service, String page, String formToken) {
@@ -26,6 +26,13 @@ public record DemoSignInClient(HttpClient http, URI service, String page, String
         http.send(
             HttpRequest.newBuilder(service.resolve("/sign-in")).build(), BodyHandlers.ofString());
     return new DemoSignInClient(http, service, answer.body(), cookie(answer, "candour-form"));
+  }
+
+  /** Returns an API client for one of a demo's users. */
+  public static TestApiClient api(URI service, String person)
+      throws IOException, InterruptedException {
+    String token = of(HttpClient.newHttpClient(), service).token(new Person("", person));
+    return TestApiClient.of(service.resolve("/api"), token);
   }
 
   public List<Person> people() {
@@ -53,10 +60,9 @@ public record DemoSignInClient(HttpClient http, URI service, String page, String
   }
 
   private HttpRequest form(String path, Person person) {
-    return HttpRequest.newBuilder(service.resolve(path))
-        .header("Content-Type", "application/x-www-form-urlencoded")
+    return Http.form("person=" + person.id() + "&csrf=" + formToken)
+        .uri(service.resolve(path))
         .header("Cookie", "candour-form=" + formToken)
-        .POST(BodyPublishers.ofString("person=" + person.id() + "&csrf=" + formToken))
         .build();
   }
 

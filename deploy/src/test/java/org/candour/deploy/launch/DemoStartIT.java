@@ -66,7 +66,7 @@ class DemoStartIT {
     DatabaseCrash.in(service.home());
     Future<HttpResponse<String>> waiting =
         http.sendAsync(cases.build(), HttpResponse.BodyHandlers.ofString());
-    HttpResponse<String> page = send(request(service, "/public/carrowby"));
+    HttpResponse<String> page = Http.send(request(service, "/public/carrowby"));
     HttpResponse<String> problem = waiting.get();
 
     assertThat(List.of(page, problem))
@@ -79,7 +79,8 @@ class DemoStartIT {
     assertThat(page.headers().firstValue("Content-Security-Policy")).isPresent();
     assertThat(problem.headers().firstValue("Content-Type").orElseThrow()).contains("problem+json");
     int status =
-        Polling.until("the database is back", () -> send(cases).statusCode(), code -> code != 503);
+        Polling.until(
+            "the database is back", () -> Http.send(cases).statusCode(), code -> code != 503);
     assertThat(status).isEqualTo(200);
   }
 
@@ -96,12 +97,8 @@ class DemoStartIT {
     return HttpRequest.newBuilder(service.baseUrl().resolve(path)).timeout(Duration.ofMinutes(5));
   }
 
-  private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-    return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-  }
-
-  private String body(HttpRequest.Builder request) throws Exception {
-    HttpResponse<String> response = send(request);
+  private static String body(HttpRequest.Builder request) {
+    HttpResponse<String> response = Http.send(request);
     assertThat(response.statusCode()).as("%s", response.uri()).isEqualTo(200);
     return response.body();
   }

@@ -1,6 +1,8 @@
 package org.candour.deploy.launch;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
@@ -22,6 +24,13 @@ public final class Polling {
         .pollInSameThread() // a browser page belongs to one thread
         .dontCatchUncaughtExceptions()
         .until(read, expected);
+  }
+
+  /** Waits until the next whole second has begun, and returns it. */
+  public static Instant nextSecond() {
+    Instant next = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    until("the next second", () -> Instant.now().isAfter(next));
+    return next;
   }
 
   /** Grows to a second, because a poll takes processor time from the work that it waits for. */

@@ -1,24 +1,24 @@
 package org.candour.deploy.launch;
 
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.concurrent.Callable;
 
 /**
  * A resource that is started on first use, shared by all tests in the process and closed at exit.
  * JUnit's own stores close after each class when the classes are shared among several processes.
  */
 public final class ProcessScopedResource<T extends AutoCloseable> {
-  private final Supplier<T> starting;
+  private final Callable<T> starting;
   private Optional<T> running = Optional.empty();
 
-  public ProcessScopedResource(Supplier<T> starting) {
+  public ProcessScopedResource(Callable<T> starting) {
     this.starting = starting;
   }
 
   /** Returns the resource, starting it if necessary. */
   public synchronized T get() {
     if (running.isEmpty()) {
-      T begun = starting.get();
+      T begun = Unchecked.unchecked(starting);
       running = Optional.of(begun);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> end(begun), "ends what tests shared"));
     }

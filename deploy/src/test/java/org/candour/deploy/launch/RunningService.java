@@ -1,5 +1,7 @@
 package org.candour.deploy.launch;
 
+import static org.candour.deploy.launch.Unchecked.unchecked;
+
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 import java.io.BufferedReader;
@@ -124,12 +126,8 @@ public final class RunningService implements AutoCloseable {
     words.add(dist.resolve("candour.jar").toString());
     ProcessBuilder command = new ProcessBuilder(words);
     command.environment().putAll(environment);
-    try {
-      return new RunningService(
-          command.redirectErrorStream(true).start(), home, environment.getOrDefault(METRICS, ""));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Process process = unchecked(command.redirectErrorStream(true)::start);
+    return new RunningService(process, home, environment.getOrDefault(METRICS, ""));
   }
 
   private static boolean isDemo(Map<String, String> environment) {
@@ -157,16 +155,12 @@ public final class RunningService implements AutoCloseable {
    * created.
    */
   public String log() {
-    try {
-      StringBuilder log = new StringBuilder();
-      List.copyOf(said).forEach(line -> log.append(line).append('\n'));
-      for (Path file : logsIn(home.toFile()).sorted().toList()) {
-        log.append(Files.readString(file, StandardCharsets.ISO_8859_1));
-      }
-      return log.toString();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    StringBuilder log = new StringBuilder();
+    List.copyOf(said).forEach(line -> log.append(line).append('\n'));
+    for (Path file : logsIn(home.toFile()).sorted().toList()) {
+      log.append(unchecked(() -> Files.readString(file, StandardCharsets.ISO_8859_1)));
     }
+    return log.toString();
   }
 
   /** Returns the lines that it has printed. */
@@ -239,11 +233,8 @@ public final class RunningService implements AutoCloseable {
 
   private void drainOutput() {
     try {
-      BufferedReader reader = process.inputReader();
-      for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-        said.add(line);
-      }
-    } catch (IOException e) {
+      process.inputReader().lines().forEach(said::add);
+    } catch (UncheckedIOException e) {
       // the service has stopped
     }
   }

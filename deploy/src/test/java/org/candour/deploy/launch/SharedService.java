@@ -4,14 +4,14 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.support.TypeBasedParameterResolver;
 
 /**
  * A JUnit parameter resolver that shares one running demo among all tests that request it. Starting
  * and warming up a service costs as much as a crawl, so the short suite has only this one, with the
  * mail server and webhooks that the crawls need. The long tests share one that sends neither.
  */
-public final class SharedService implements ParameterResolver {
+public final class SharedService extends TypeBasedParameterResolver<RunningService> {
   private static final ProcessScopedResource<RunningService> WITHOUT_MAIL =
       new ProcessScopedResource<>(() -> RunningService.demo(monitored()));
   private static final ProcessScopedResource<MailingDemo> WITH_MAIL =
@@ -45,12 +45,7 @@ public final class SharedService implements ParameterResolver {
   }
 
   @Override
-  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-    return parameter.getParameter().getType() == RunningService.class;
-  }
-
-  @Override
-  public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+  public RunningService resolveParameter(ParameterContext parameter, ExtensionContext context) {
     return get();
   }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.candour.api.common.json.WireCodes;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
@@ -122,10 +121,7 @@ class FirstReleaseDatabaseTest {
       review.get("steps").properties().forEach(s -> steps.put(s.getKey(), s.getValue().asText()));
       reviews.put(review.at("/type/id").asText(), steps);
     }
-    List<String> kinds =
-        StreamSupport.stream(known.get("kinds").spliterator(), false)
-            .map(JsonNode::asText)
-            .toList();
+    List<String> kinds = ExpectedData.texts(known.get("kinds"));
     return new CaseSnapshot(kinds, known.get("hash").asText(), reviews);
   }
 
