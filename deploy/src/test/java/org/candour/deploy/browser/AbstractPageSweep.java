@@ -25,9 +25,7 @@ abstract class AbstractPageSweep extends BrowserTest {
   }
 
   BrowserUser signedIn(String partnership, String name) {
-    BrowserUser user = new BrowserUser(page, partnership);
-    user.signInAs(name);
-    return user;
+    return signedIn(page, partnership, name);
   }
 
   String link(String text) {

@@ -16,8 +16,7 @@ class AccessIT extends BrowserTest {
   @Test
   void shows_nothing_before_what_the_framework_asks_has_been_declared() {
     Page page = narrowPage();
-    BrowserUser v = new BrowserUser(page, "kent");
-    v.signInAs("Diane Whitlock");
+    BrowserUser v = signedIn(page, "kent", "Diane Whitlock");
     String aCase =
         v.refers(
             "rapid-review",
@@ -29,8 +28,7 @@ class AccessIT extends BrowserTest {
     assertTrue(page.url().endsWith("/declare"), page.url());
     v.assertShows("I have no conflict of interest in this case");
     v.assertShows("Child Juniper");
-    assertAccessible(page);
-    screenshot(page, "declare-first");
+    assertAccessible(page, "declare-first");
     v.press("Confirm and continue");
     v.assertShows("Confirm every statement");
     page.navigate(aCase + "/history");
@@ -44,8 +42,7 @@ class AccessIT extends BrowserTest {
   @Test
   void shows_its_access_log_only_to_those_who_oversee_it() {
     Page page = page();
-    BrowserUser user = new BrowserUser(page, "dudley");
-    user.signInAs("Angela Dunn");
+    BrowserUser user = signedIn(page, "dudley", "Angela Dunn");
     user.open("/cases");
     String aCase = page.locator("tbody th a").first().getAttribute("href");
     page.navigate(aCase + "/history");
@@ -62,8 +59,7 @@ class AccessIT extends BrowserTest {
   @Test
   void is_closed_by_the_business_unit_alone() {
     Page page = page();
-    BrowserUser v = new BrowserUser(page, "mk-together");
-    v.signInAs("Grace Adeyemi");
+    BrowserUser v = signedIn(page, "mk-together", "Grace Adeyemi");
     v.open("/cases");
     String aCase = page.locator("tbody th a").first().getAttribute("href");
     page.navigate(aCase + "/manage");

@@ -20,8 +20,7 @@ class BackButtonIT extends BrowserTest {
   @Test
   void finds_it_again_without_scripts_while_nothing_was_done() {
     Page page = pageWithoutJavaScript();
-    BrowserUser v = new BrowserUser(page, "stockport");
-    v.signInAs("Fiona Grant");
+    BrowserUser v = signedIn(page, "stockport", "Fiona Grant");
     v.open("/cases");
     page.locator("#text").fill("Nobody of that name");
     page.locator("main button:has-text('Search')").click();
@@ -52,8 +51,7 @@ class BackButtonIT extends BrowserTest {
   @Test
   void finds_what_they_had_written_where_it_was_refused() {
     Page page = page();
-    BrowserUser v = new BrowserUser(page, "stockport");
-    v.signInAs("Fiona Grant");
+    BrowserUser v = signedIn(page, "stockport", "Fiona Grant");
     v.open("/meetings/call");
     page.locator("[name='starts-day']").fill("14");
     v.press("Book the meeting");

@@ -7,29 +7,31 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.deploy.launch.ProcessScopedResource;
+import org.candour.deploy.launch.SharedService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The base class of browser tests. It opens pages of the running service in a browser that is not
  * signed in. Each test has its own cookies, but all share one service and its data.
  */
 @Tag("browser")
-@ExtendWith(BrowserExtension.class)
 public abstract class BrowserTest {
   private static final double PATIENCE = 60_000;
+  private static final ProcessScopedResource<Chromium> CHROMIUM =
+      new ProcessScopedResource<>(Chromium::start);
 
   private final List<BrowserContext> opened = new ArrayList<>();
 
   /** Returns the base URL of the service. */
   protected static URI baseUrl() {
-    return BrowserExtension.service().baseUrl();
+    return SharedService.get().baseUrl();
   }
 
   /** Returns the service's log output. */
   protected static String log() {
-    return BrowserExtension.service().log();
+    return SharedService.get().log();
   }
 
   /** Opens a page at desktop width. */
@@ -63,6 +65,18 @@ public abstract class BrowserTest {
     AccessibilityChecker.assertNoViolations(page);
   }
 
+  /** Also saves a screenshot under this name. */
+  protected void assertAccessible(Page page, String name) {
+    assertAccessible(page);
+    screenshot(page, name);
+  }
+
+  protected static BrowserUser signedIn(Page page, String partnership, String name) {
+    BrowserUser user = new BrowserUser(page, partnership);
+    user.signInAs(name);
+    return user;
+  }
+
   @AfterEach
   void closePages() {
     opened.forEach(BrowserContext::close);
@@ -80,7 +94,8 @@ public abstract class BrowserTest {
 
   private Page open(Browser.NewContextOptions options, URI service) {
     BrowserContext context =
-        BrowserExtension.chromium()
+        CHROMIUM
+            .get()
             .browser()
             .newContext(
                 options

@@ -149,6 +149,46 @@ public record BrowserUser(Page page, String partnership) {
     return page.url().replaceAll("(/declare)?(\\?.*)?$", "");
   }
 
+  /** Refers a seriously harmed adult to MK Together. */
+  public String refersAdult(String name, LocalDate received) {
+    return refers(
+        "adult-rapid-review",
+        "cnwl",
+        received,
+        Map.of(
+            "subject", "adult",
+            "subject-name", name,
+            "abuse", "suspected",
+            "died", "no",
+            "seriously-harmed", "yes",
+            "place", "our-area",
+            "care-needs", "yes",
+            "worked-together", "yes"));
+  }
+
+  /** Refers a seriously harmed child to Dudley, whose council knew a weekday earlier. */
+  String refersChild(String name, int weekdaysAgo) {
+    return refers(
+        "child-rapid-review",
+        "dudley-council",
+        weekdaysAgo(weekdaysAgo),
+        Map.of(
+            "child-name", name,
+            "council-aware", weekdaysAgo(weekdaysAgo + 1).toString(),
+            "abuse", "suspected",
+            "died", "no",
+            "seriously-harmed", "yes",
+            "looked-after", "no"));
+  }
+
+  /** Refers a near miss to Stockport. */
+  public String refersNearMiss(String child, LocalDate born, LocalDate received) {
+    String day = born.toString();
+    Map<String, String> facts =
+        Map.of("child-name", child, "born", day, "scr-likely", "no", "case-kind", "near-miss");
+    return refers("case-referral", "education-service", received, facts);
+  }
+
   /** Makes all the declarations required before the case is shown. */
   public void declares(String aCase) {
     page.navigate(aCase);
@@ -227,21 +267,11 @@ public record BrowserUser(Page page, String partnership) {
   /** Answers for the user's own agency on a step that each involved agency must answer. */
   public void answersForAgency(String aCase, String step, String option) {
     choose(aCase, step, "return");
-    Locator nilReturn = page.locator("button[name='nil'][data-options~='" + option + "']");
-    if (nilReturn.count() > 0) {
-      nilReturn.click();
-      page.getByText("Yes, send a nil return").waitFor();
-      if (page.locator("[name='option'][type=radio]").count() > 0) {
-        answer("option", option);
-      }
-      press("Yes, send a nil return");
-    } else {
-      if (page.locator("[name='option'][type=radio]").count() > 0) {
-        answer("option", option);
-      }
-      answersTheRest();
-      press(page.getByText("Send reply").count() > 0 ? "Send reply" : "Send return");
+    if (page.locator("[name='option'][type=radio]").count() > 0) {
+      answer("option", option);
     }
+    answersTheRest();
+    press(page.getByText("Send reply").count() > 0 ? "Send reply" : "Send return");
     assertShows(" has been sent.");
   }
 

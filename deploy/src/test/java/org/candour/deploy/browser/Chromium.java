@@ -12,7 +12,7 @@ import java.util.Map;
  * Debian's headless Chromium, which needs half the CPU of the full browser. {@code
  * CANDOUR_CHROMIUM} selects another executable. No browser is ever downloaded.
  */
-public final class Chromium implements AutoCloseable {
+public record Chromium(Playwright playwright, Browser browser) implements AutoCloseable {
   private static final List<String> FLAGS =
       List.of(
           "--disable-gpu",
@@ -23,14 +23,6 @@ public final class Chromium implements AutoCloseable {
           "--disable-sync");
 
   private static final Path FONTS = Path.of("src/test/resources/fonts.conf").toAbsolutePath();
-
-  private final Playwright playwright;
-  private final Browser browser;
-
-  private Chromium(Playwright playwright, Browser browser) {
-    this.playwright = playwright;
-    this.browser = browser;
-  }
 
   public static Chromium start() {
     Path program =
@@ -62,10 +54,6 @@ public final class Chromium implements AutoCloseable {
                     // required to start it as root
                     .setChromiumSandbox(!System.getProperty("user.name").equals("root"))
                     .setTimeout(120_000)));
-  }
-
-  public Browser browser() {
-    return browser;
   }
 
   @Override

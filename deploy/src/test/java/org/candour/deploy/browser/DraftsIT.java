@@ -5,7 +5,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import java.util.Map;
+import java.time.LocalDate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,32 +18,15 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class DraftsIT extends BrowserTest {
 
-  private static BrowserUser signedIn(Page page) {
-    BrowserUser user = new BrowserUser(page, "stockport");
-    user.signInAs("Fiona Grant");
-    return user;
-  }
-
   private static String newCase(BrowserUser user) {
-    return user.refers(
-        "case-referral",
-        "education-service",
-        BrowserUser.weekdaysAgo(10),
-        Map.of(
-            "child-name",
-            "Child Hazel",
-            "born",
-            "2014-03-02",
-            "scr-likely",
-            "no",
-            "case-kind",
-            "near-miss"));
+    return user.refersNearMiss(
+        "Child Hazel", LocalDate.of(2014, 3, 2), BrowserUser.weekdaysAgo(10));
   }
 
   @Test
   void survives_a_lost_connection_and_leaving_and_goes_once_it_is_sent() {
     Page page = page();
-    BrowserUser user = signedIn(page);
+    BrowserUser user = signedIn(page, "stockport", "Fiona Grant");
     String notes = newCase(user) + "/contacts/people/subject/record";
     page.navigate(notes);
     Locator form = page.locator("form:has(.app-draft-status)").first();
@@ -71,7 +54,7 @@ class DraftsIT extends BrowserTest {
   @Test
   void is_saved_by_a_button_without_scripts_and_can_be_deleted() {
     Page page = pageWithoutJavaScript();
-    BrowserUser user = signedIn(page);
+    BrowserUser user = signedIn(page, "stockport", "Fiona Grant");
     page.navigate(newCase(user) + "/set-aside");
     user.answer("reason", "Perhaps a duplicate");
 

@@ -13,7 +13,6 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,17 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("Files of a case")
 @Tag("long")
 class FilesIT extends BrowserTest {
-  private static final Map<String, String> FACTS =
-      Map.of(
-          "subject", "adult",
-          "subject-name", "Adult Hazel",
-          "abuse", "suspected",
-          "died", "no",
-          "seriously-harmed", "yes",
-          "place", "our-area",
-          "care-needs", "yes",
-          "worked-together", "yes");
-
   private static final byte[] PDF = "%PDF-1.7 notes %%EOF".getBytes(StandardCharsets.US_ASCII);
 
   private static FilePayload file(String name, byte[] content) {
@@ -41,7 +29,7 @@ class FilesIT extends BrowserTest {
 
   private static String referred(BrowserUser v) {
     v.signInAs("Grace Adeyemi");
-    return v.refers("adult-rapid-review", "cnwl", BrowserUser.weekdaysAgo(6), FACTS);
+    return v.refersAdult("Adult Hazel", BrowserUser.weekdaysAgo(6));
   }
 
   private static void sends(BrowserUser v, FilePayload... files) {
@@ -62,8 +50,7 @@ class FilesIT extends BrowserTest {
         file("Zoë.txt", "A note.".getBytes(StandardCharsets.UTF_8)));
     v.assertShows("Your files have been attached");
     v.assertShows("Zoë.txt");
-    assertAccessible(page);
-    screenshot(page, "files");
+    assertAccessible(page, "files");
     Download download =
         page.waitForDownload(() -> page.getByText("تقرير المدرسة.pdf").first().click());
     assertEquals("تقرير المدرسة.pdf", download.suggestedFilename());
@@ -80,8 +67,7 @@ class FilesIT extends BrowserTest {
     v.press("Create the pack");
     page.getByText("Download the PDF").waitFor();
     v.assertShows("It is damaged");
-    assertAccessible(page);
-    screenshot(page, "pack");
+    assertAccessible(page, "pack");
     Download pack = page.waitForDownload(() -> page.getByText("Download the PDF").click());
     assertEquals(
         "%PDF", new String(Files.readAllBytes(pack.path()), 0, 4, StandardCharsets.ISO_8859_1));

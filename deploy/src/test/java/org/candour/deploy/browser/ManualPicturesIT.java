@@ -47,7 +47,7 @@ class ManualPicturesIT extends BrowserTest {
   void can_all_be_taken_from_the_demo() throws IOException {
     try (MailingDemo demo = MailingDemo.start("pictures")) {
       page = pageOf(demo.service().baseUrl());
-      BrowserUser manager = signedIn("mk-together", "Grace Adeyemi");
+      BrowserUser manager = signedIn(page, "mk-together", "Grace Adeyemi");
       ofThePartnership(manager);
       ofACase(manager);
       ofTheAnnualReport();
@@ -92,11 +92,11 @@ class ManualPicturesIT extends BrowserTest {
   }
 
   private void ofAReport() {
-    signedIn("dudley", "Marie Lennox").open("/work");
+    signedIn(page, "dudley", "Marie Lennox").open("/work");
     follow("Sign off the");
     take(HELP + "report-sign-off", "Sign off the report", DESKTOP, 900);
     String report = page.url();
-    BrowserUser author = signedIn("dudley", "Angela Dunn");
+    BrowserUser author = signedIn(page, "dudley", "Angela Dunn");
     page.navigate(report);
     followTo("/report/sections/");
     author.press("Analysis");
@@ -104,9 +104,9 @@ class ManualPicturesIT extends BrowserTest {
   }
 
   private void ofOtherRoles() {
-    signedIn("mk-together", "Imran Qureshi").open("/scrutiny");
+    signedIn(page, "mk-together", "Imran Qureshi").open("/scrutiny");
     take(HELP + "scrutiny", "Scrutiny", DESKTOP, 950);
-    BrowserUser school = signedIn("kent", "Joanna Reeve");
+    BrowserUser school = signedIn(page, "kent", "Joanna Reeve");
     school.open("/work");
     school.press("Start");
     String aCase = page.url().replaceFirst("/declare.*", "");
@@ -146,12 +146,6 @@ class ManualPicturesIT extends BrowserTest {
     }
     graphics.dispose();
     return row;
-  }
-
-  private BrowserUser signedIn(String partnership, String name) {
-    BrowserUser user = new BrowserUser(page, partnership);
-    user.signInAs(name);
-    return user;
   }
 
   private void follow(String link) {

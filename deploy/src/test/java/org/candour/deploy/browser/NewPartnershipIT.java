@@ -19,12 +19,6 @@ import org.junit.jupiter.api.Test;
 class NewPartnershipIT extends BrowserTest {
   private static final Locator.CheckOptions FORCED = new Locator.CheckOptions().setForce(true);
 
-  private static BrowserUser operator(Page page) {
-    BrowserUser robin = new BrowserUser(page, "");
-    robin.signInAs("Robin Ellis");
-    return robin;
-  }
-
   private static String opened(BrowserUser robin, String name) {
     robin.page().navigate("/operator/partnerships/open");
     robin.answer("name", name);
@@ -51,12 +45,11 @@ class NewPartnershipIT extends BrowserTest {
     Page jos = page();
 
     String name = "Ashmere " + UUID.randomUUID().toString().substring(0, 8);
-    BrowserUser robin = operator(robins);
+    BrowserUser robin = signedIn(robins, "", "Robin Ellis");
     robin.assertShows("You cannot see their cases or people");
     assertAccessible(robins);
     String link = opened(robin, name);
-    assertAccessible(robins);
-    screenshot(robins, "new-partnership-link");
+    assertAccessible(robins, "new-partnership-link");
 
     jos.navigate(link);
     jos.locator("main a:has-text('Sign in')").click();
@@ -64,8 +57,7 @@ class NewPartnershipIT extends BrowserTest {
     BrowserUser jo = new BrowserUser(jos, "");
     jo.press("I am Jo Hartley");
     jo.assertShows("Finish setting up your policy");
-    assertAccessible(jos);
-    screenshot(jos, "new-partnership-tasks");
+    assertAccessible(jos, "new-partnership-tasks");
 
     jos.locator("main a:has-text('Refer a case')").click();
     jos.locator("main a[href*='/refer/rapid-review']").first().click();
@@ -86,11 +78,10 @@ class NewPartnershipIT extends BrowserTest {
   @Test
   void is_closed_and_opened_again_by_the_operator() {
     String name = "Closeford " + UUID.randomUUID().toString().substring(0, 8);
-    BrowserUser robin = operator(page());
+    BrowserUser robin = signedIn(page(), "", "Robin Ellis");
     String link = opened(robin, name);
     Page jos = page();
-    BrowserUser jo = new BrowserUser(jos, "");
-    jo.signInAs("Jo Hartley");
+    BrowserUser jo = signedIn(jos, "", "Jo Hartley");
     jos.navigate(link);
     jo.press("I am Jo Hartley");
     for (String button : new String[] {"Close the partnership", "Reopen the partnership"}) {
@@ -109,8 +100,7 @@ class NewPartnershipIT extends BrowserTest {
   @Test
   void tries_its_policy_in_a_sandbox_with_a_clock_of_its_own() {
     Page page = page();
-    BrowserUser v = new BrowserUser(page, "kent");
-    v.signInAs("Diane Whitlock");
+    BrowserUser v = signedIn(page, "kent", "Diane Whitlock");
     v.open("/sandbox");
     assertAccessible(page);
     v.press(

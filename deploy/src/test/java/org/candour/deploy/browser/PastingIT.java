@@ -7,7 +7,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,26 +30,13 @@ class PastingIT extends BrowserTest {
 
   @Test
   void pastes_a_table_and_confirms_pasted_recommendations() {
-    BrowserUser user = new BrowserUser(page(), "dudley");
-    user.signInAs(AUTHOR);
+    BrowserUser user = signedIn(page(), "dudley", AUTHOR);
     String section =
-        user.refers(
-                "child-rapid-review",
-                "dudley-council",
-                BrowserUser.weekdaysAgo(2),
-                Map.of(
-                    "child-name", "Child Tamarisk",
-                    "council-aware", BrowserUser.weekdaysAgo(3).toString(),
-                    "abuse", "suspected",
-                    "died", "no",
-                    "seriously-harmed", "yes",
-                    "looked-after", "no"))
-            + "/reviews/review-1/report/sections/learning";
+        user.refersChild("Child Tamarisk", 2) + "/reviews/review-1/report/sections/learning";
     user.page().navigate(section);
     pasteAndFormat(user);
 
-    BrowserUser withoutScripts = new BrowserUser(pageWithoutJavaScript(), "dudley");
-    withoutScripts.signInAs(AUTHOR);
+    BrowserUser withoutScripts = signedIn(pageWithoutJavaScript(), "dudley", AUTHOR);
     withoutScripts.page().navigate(section);
     listRecommendations(withoutScripts);
   }
@@ -71,8 +57,7 @@ class PastingIT extends BrowserTest {
     user.assertShows("Words that are struck through are left out");
     user.assertShows("Draft saved at");
     assertEquals(List.of(), requests.stream().filter(url -> url.contains("/pasted")).toList());
-    assertAccessible(page);
-    screenshot(page, "pasting");
+    assertAccessible(page, "pasting");
     text.press("ControlOrMeta+z");
     assertThat(text).hasValue("1. First\n2. Second");
     text.press("ControlOrMeta+Shift+z");

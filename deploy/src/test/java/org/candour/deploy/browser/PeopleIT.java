@@ -31,8 +31,7 @@ class PeopleIT extends BrowserTest {
   @Test
   void a_name_is_erased_for_good_and_the_person_stays() {
     Page page = pageWithoutJavaScript();
-    BrowserUser v = new BrowserUser(page, "mk-together");
-    v.signInAs("Grace Adeyemi");
+    BrowserUser v = signedIn(page, "mk-together", "Grace Adeyemi");
     adds(page, v, "Invented Departed");
     v.open("/people/history");
     page.locator("a:has-text('Erase an answer of entry'):has-text('Invented Departed')").click();
@@ -56,19 +55,16 @@ class PeopleIT extends BrowserTest {
     v.assertShows("Asked for by the person and granted.");
     assertTrue(!page.content().contains("Invented Departed"), page.url());
     Page seen = page();
-    BrowserUser again = new BrowserUser(seen, "mk-together");
-    again.signInAs("Grace Adeyemi");
+    BrowserUser again = signedIn(seen, "mk-together", "Grace Adeyemi");
     again.open("/people/history");
     seen.locator("a:has-text('Erase an answer of entry')").first().click();
-    assertAccessible(seen);
-    screenshot(seen, "people-erase-choose");
+    assertAccessible(seen, "people-erase-choose");
   }
 
   @Test
   void a_user_who_cannot_appoint_sees_the_appointments_but_no_form() {
     Page page = page();
-    BrowserUser v = new BrowserUser(page, "dudley");
-    v.signInAs("Marie Lennox");
+    BrowserUser v = signedIn(page, "dudley", "Marie Lennox");
     v.open("/people");
     assertEquals(0, page.locator("a:has-text('Invite a person')").count());
     assertEquals(404, page.navigate("/p/dudley/people/name").status());

@@ -17,8 +17,7 @@ class PolicyDraftIT extends BrowserTest {
   void written_by_one_and_approved_by_another() {
     Page page = page();
     LocalDate from = farFutureDate();
-    BrowserUser v = new BrowserUser(page, "stockport");
-    v.signInAs("Fiona Grant");
+    BrowserUser v = signedIn(page, "stockport", "Fiona Grant");
     v.open("/policy");
     page.locator("a:has-text('Change this policy')").click();
     checkPage(page, "draft-none");

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 class PolicyPartsIT extends BrowserTest {
 
   private static BrowserUser writes(Page page, String partnership, String person) {
-    BrowserUser v = new BrowserUser(page, partnership);
-    v.signInAs(person);
+    BrowserUser v = signedIn(page, partnership, person);
     v.beginsDraft();
     v.open("/policy/draft/chapters");
     return v;
@@ -52,8 +51,7 @@ class PolicyPartsIT extends BrowserTest {
     second.assertShows("changed this while you had it open");
     second.assertShows("The panel");
     assertEquals("Our panel", other.locator("[name='also-called']").inputValue());
-    assertAccessible(other);
-    screenshot(other, "policy-two-at-once");
+    assertAccessible(other, "policy-two-at-once");
     second.press("Save");
     second.assertShows("Your change has been saved");
   }

@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.util.List;
-import java.util.Map;
 import org.candour.application.common.journal.Redactor;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.DemoSignInClient;
@@ -24,14 +22,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class RetentionIT extends BrowserTest {
   private static final String MK = "/partnerships/mk-together";
-  private static final Map<String, String> FACTS =
-      Map.of(
-          "child-name", "Child Hornbeam",
-          "council-aware", BrowserUser.weekdaysAgo(4).toString(),
-          "abuse", "suspected",
-          "died", "no",
-          "seriously-harmed", "yes",
-          "looked-after", "no");
 
   /**
    * Creates a sandbox whose policy retains cases without a review for a month, and returns its id.
@@ -55,14 +45,12 @@ class RetentionIT extends BrowserTest {
   @Test
   void is_listed_retained_by_a_hold_and_erased_after_a_preview() {
     Page page = page();
-    BrowserUser real = new BrowserUser(page, "dudley");
-    real.signInAs("Angela Dunn");
+    BrowserUser real = signedIn(page, "dudley", "Angela Dunn");
     real.open("/retention");
     real.assertShows("not set in the policy");
 
     BrowserUser v = new BrowserUser(page, sandbox(page, real));
-    String aCase =
-        v.refers("child-rapid-review", "dudley-council", BrowserUser.weekdaysAgo(3), FACTS);
+    String aCase = v.refersChild("Child Hornbeam", 3);
     page.navigate(aCase + "/set-aside");
     v.answer("reason", "Sent twice.");
     v.press("Continue");
@@ -82,22 +70,19 @@ class RetentionIT extends BrowserTest {
     v.assertShows("Legal hold since");
     page.locator("main dt a").click();
     v.assertShows("so it cannot be erased");
-    assertAccessible(page);
-    screenshot(page, "retention-held");
+    assertAccessible(page, "retention-held");
     v.answer("reason", "The inquest is over.");
     v.press("Lift the legal hold");
     v.open("/retention");
     v.assertShows("1 month after the case ended on");
-    assertAccessible(page);
-    screenshot(page, "retention-list");
+    assertAccessible(page, "retention-list");
 
     page.locator("main dt a").click();
     screenshot(page, "retention-record");
     v.press("Continue to erase");
     v.press("Erase the record");
     v.assertShows("Confirm that you understand this cannot be undone");
-    assertAccessible(page);
-    screenshot(page, "retention-check");
+    assertAccessible(page, "retention-check");
     page.locator("#sure").check(new Locator.CheckOptions().setForce(true));
     v.press("Erase the record");
     v.assertShows("No records are due for disposal");
@@ -113,13 +98,6 @@ class RetentionIT extends BrowserTest {
     real.press("Close the practice area");
     real.open("/policy/draft");
     real.press("Set it aside");
-  }
-
-  private static TestApiClient api(String person) throws IOException, InterruptedException {
-    String token =
-        DemoSignInClient.of(HttpClient.newHttpClient(), baseUrl())
-            .token(new DemoSignInClient.Person("mk-together", person));
-    return TestApiClient.of(baseUrl().resolve("/api"), token);
   }
 
   /** Refers a case and asks the hospital for a return. Returns the reference. */
@@ -147,8 +125,8 @@ class RetentionIT extends BrowserTest {
   @Test
   void loses_the_file_of_an_unsent_return_unseen_and_says_what_else_will_go()
       throws IOException, InterruptedException {
-    TestApiClient unit = api("grace-adeyemi");
-    TestApiClient hospital = api("priya-nair");
+    TestApiClient unit = DemoSignInClient.api(baseUrl(), "grace-adeyemi");
+    TestApiClient hospital = DemoSignInClient.api(baseUrl(), "priya-nair");
     String reference = askHospital(unit);
     String caseUrl = MK + "/cases/" + reference;
     String draft = caseUrl + "/reviews/review-1/steps/agency-information/returns/mkuh";
@@ -168,8 +146,7 @@ class RetentionIT extends BrowserTest {
         .expectStatus(201);
 
     Page page = page();
-    BrowserUser visitor = new BrowserUser(page, "mk-together");
-    visitor.signInAs("Grace Adeyemi");
+    BrowserUser visitor = signedIn(page, "mk-together", "Grace Adeyemi");
     visitor.open("/cases/" + reference + "/history/3/erase");
     page.locator("#value").check(new Locator.CheckOptions().setForce(true));
     visitor.answer("reason", "The family asked.");

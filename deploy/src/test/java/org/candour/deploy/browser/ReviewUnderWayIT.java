@@ -16,8 +16,7 @@ class ReviewUnderWayIT extends BrowserTest {
   @Test
   void is_checked_worked_out_and_added_and_its_reviewer_is_invited() {
     Page page = page();
-    BrowserUser user = new BrowserUser(page, "kent");
-    user.signInAs("Diane Whitlock");
+    BrowserUser user = signedIn(page, "kent", "Diane Whitlock");
     user.open("/under-way/practice-review");
     user.answer("fact-child-name", "Kieran Maddox");
     user.answer("fact-panel-notified", "no");

@@ -18,8 +18,7 @@ class ScrutinyIT extends BrowserTest {
   @Test
   void challenges_a_section_and_its_author_answers_in_the_editor() {
     Page page = page();
-    BrowserUser user = new BrowserUser(page, "mk-together");
-    user.signInAs("Imran Qureshi");
+    BrowserUser user = signedIn(page, "mk-together", "Imran Qureshi");
     String report =
         "/reports/annual-safeguarding-report/"
             + ReportPeriod.containing(BrowserUser.weekdaysAgo(0), Month.APRIL, 12).previous().id();
@@ -53,8 +52,7 @@ class ScrutinyIT extends BrowserTest {
   @Test
   void writes_their_report_in_the_section_editor() {
     Page page = pageWithoutJavaScript();
-    BrowserUser user = new BrowserUser(page, "mk-together");
-    user.signInAs("Imran Qureshi");
+    BrowserUser user = signedIn(page, "mk-together", "Imran Qureshi");
     user.open("/scrutiny/audits");
     page.locator(AUDITS).first().click();
     page.getByText("Open your draft report").click();

@@ -19,8 +19,7 @@ class SessionsIT extends BrowserTest {
     Page left = page();
     new BrowserUser(left, "stockport").signInAs(USER);
     Page here = pageWithoutJavaScript();
-    BrowserUser user = new BrowserUser(here, "stockport");
-    user.signInAs(USER);
+    BrowserUser user = signedIn(here, "stockport", USER);
 
     here.locator("footer a:has-text('Your account')").click();
     here.locator("main a:has-text('Where you are signed in')").click();

@@ -2,10 +2,11 @@ package org.candour.deploy.browser;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.candour.deploy.launch.DatabaseClient;
+import org.candour.deploy.launch.SharedService;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,28 +33,21 @@ class TransactionCountIT extends BrowserTest {
   private static long toRecordAStep(BrowserUser v) {
     v.signInAs("Sadia Rahman");
     String aCase =
-        v.refers(
-            "case-referral",
-            "education-service",
-            BrowserUser.weekdaysAgo(10),
-            Map.of(
-                "child-name",
-                "Child Hazel",
-                "born",
-                "2014-03-02",
-                "scr-likely",
-                "no",
-                "case-kind",
-                "near-miss"));
+        v.refersNearMiss("Child Hazel", LocalDate.of(2014, 3, 2), BrowserUser.weekdaysAgo(10));
     v.signInAs("Fiona Grant");
     v.opensManualForm(aCase, "circulated");
     v.answersTheRest();
     v.happened(BrowserUser.weekdaysAgo(6));
-    return new TransactionCounter(new DatabaseClient(BrowserExtension.service().home()))
-        .during(
-            () -> {
-              v.press("Record");
-              v.assertShows("Your changes have been recorded");
-            });
+    long before = endedTransactions();
+    v.press("Record");
+    v.assertShows("Your changes have been recorded");
+    return endedTransactions() - before;
+  }
+
+  private static long endedTransactions() {
+    String sum =
+        "select sum(variable_value) from information_schema.global_status"
+            + " where variable_name in ('COM_COMMIT', 'COM_ROLLBACK')";
+    return (long) Double.parseDouble(new DatabaseClient(SharedService.get().home()).query(sum));
   }
 }

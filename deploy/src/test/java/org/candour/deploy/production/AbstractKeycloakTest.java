@@ -10,11 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.candour.deploy.browser.AccessibilityChecker;
 import org.candour.deploy.browser.BrowserTest;
+import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Drives Keycloak's pages in phone-sized browsers. */
+/** Drives Keycloak's pages in browsers that are the size of a phone by default. */
 @Tag("keycloak")
 @ExtendWith(KeycloakBackedService.Resolver.class)
 abstract class AbstractKeycloakTest {
@@ -40,17 +41,16 @@ abstract class AbstractKeycloakTest {
   }
 
   Page browser(boolean scripts) {
-    BrowserContext context =
-        service
-            .chromium()
-            .browser()
-            .newContext(
-                new Browser.NewContextOptions()
-                    .setBaseURL(service.address().toString())
-                    .setLocale("en-GB")
-                    .setViewportSize(375, 667)
-                    .setIsMobile(true)
-                    .setJavaScriptEnabled(scripts));
+    return open(
+        new Browser.NewContextOptions()
+            .setViewportSize(375, 667)
+            .setIsMobile(true)
+            .setJavaScriptEnabled(scripts));
+  }
+
+  Page open(Browser.NewContextOptions options) {
+    options.setBaseURL(service.address().toString()).setLocale("en-GB");
+    BrowserContext context = service.chromium().browser().newContext(options);
     context.setDefaultTimeout(60_000);
     browsers.add(context);
     return context.newPage();
@@ -92,6 +92,16 @@ abstract class AbstractKeycloakTest {
     submit(page, "otp", AuthenticatorApp.OF_TEST_USERS.code());
     page.waitForURL("**/work");
     return page;
+  }
+
+  static void invite(Page manager, String name, String address) {
+    manager.navigate(HOME + "/people/invite");
+    BrowserUser form = new BrowserUser(manager, KeycloakBackedService.PARTNERSHIP);
+    form.answer("address", address);
+    form.answer("name", name);
+    form.answer("what", "Detective Inspector, Thames Valley Police");
+    press(manager, "Continue");
+    press(manager, "Send invitation");
   }
 
   static AuthenticatorApp setUpApp(Page page) {

@@ -6,11 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.sql.Connection;
-import java.sql.Statement;
 import java.time.Instant;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.deploy.api.TestApiClient;
@@ -19,24 +16,18 @@ import org.candour.domain.time.LondonTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("In the running service, a change of account")
-@ExtendWith(ProductionLikeService.Resolver.class)
 @Tag("long")
-class AccountChangeIT {
-  private static final String PARTNERSHIP = ProductionLikeService.PARTNERSHIP;
-  private static final String API = "/partnerships/" + PARTNERSHIP;
+class AccountChangeIT extends AbstractProductionLikeTest {
   private static final String[] NEWEST = {ApiVersionFallbacks.HEADER, "2026-12-26"};
 
-  private final ProductionLikeService service;
   private final TestApiClient businessUnit;
   private final String first = "invited-first-" + UUID.randomUUID();
   private final String second = "invited-second-" + UUID.randomUUID();
 
-  AccountChangeIT(ProductionLikeService service) throws GeneralSecurityException {
-    this.service = service;
+  AccountChangeIT() throws GeneralSecurityException {
     businessUnit = client(ProductionLikeService.OPERATOR);
   }
 
@@ -49,7 +40,7 @@ class AccountChangeIT {
   }
 
   private TestApiClient client(String account) throws GeneralSecurityException {
-    return TestApiClient.of(service.api(), token(account).signedBy(service.issuer().key()));
+    return service.client(token(account));
   }
 
   private JsonNode record(String entry) {
@@ -87,7 +78,7 @@ class AccountChangeIT {
             .at("/link/address")
             .asText();
     TestApiClient old = client(first);
-    PageSession oldSession = PageSession.signIn(service, token(first), true);
+    PageSession oldSession = signIn(token(first));
     old.get(API).expectStatus(200);
 
     join(second, link);
@@ -95,14 +86,11 @@ class AccountChangeIT {
 
     old.get(API).expectStatus(404);
     assertThat(old.get("/partnerships").body().path("partnerships")).isEmpty();
-    assertThat(oldSession.get("/p/" + PARTNERSHIP + "/work").statusCode()).isEqualTo(404);
+    assertThat(oldSession.get(PAGES + "/work").statusCode()).isEqualTo(404);
     assertThat(client(second).get(API, "Desk").body().path("name").asText())
         .isEqualTo("Jo Hartley");
     assertThat(client(second).get("/partnerships").body().path("partnerships")).hasSize(1);
-    assertThat(
-            PageSession.signIn(service, token(second), true)
-                .get("/p/" + PARTNERSHIP + "/account")
-                .body())
+    assertThat(signIn(token(second)).get(PAGES + "/account").body())
         .contains("Jo Hartley", "who=" + first);
     assertThat(person().path("account").asText()).isEqualTo(second);
     assertThat(
@@ -116,12 +104,7 @@ class AccountChangeIT {
   private String recoveryLink(String... action) throws Exception {
     CommandRun run = service.run("recover", PARTNERSHIP, action[0], action[1], action[2]);
     assertThat(run.exitCode()).as(run.output()).isZero();
-    return Pattern.compile("https://\\S+/join/\\S+")
-        .matcher(run.output())
-        .results()
-        .findFirst()
-        .orElseThrow()
-        .group();
+    return KeycloakBackedService.find("https://\\S+/join/\\S+", run.output());
   }
 
   @Test
@@ -158,10 +141,8 @@ class AccountChangeIT {
   }
 
   private void setAccount(String account) throws Exception {
-    try (Connection owner = service.database().asOwner();
-        Statement statement = owner.createStatement()) {
-      statement.executeUpdate(
-          "update person set account = '" + account + "' where person = '" + first + "'");
-    }
+    service
+        .database()
+        .update("update person set account = '" + account + "' where person = '" + first + "'");
   }
 }

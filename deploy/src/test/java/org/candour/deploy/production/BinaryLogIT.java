@@ -2,7 +2,6 @@ package org.candour.deploy.production;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.production.ExternalDatabaseFixture.OWNER;
-import static org.candour.deploy.production.ExternalDatabaseFixture.OWNER_PASSWORD;
 import static org.candour.deploy.production.ExternalDatabaseFixture.RUNTIME;
 import static org.candour.deploy.production.ExternalDatabaseFixture.RUNTIME_PASSWORD;
 
@@ -10,19 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -80,8 +74,7 @@ class BinaryLogIT {
       shell(server, "java -jar candour.jar migrate");
       backUpWhileWriting(server);
       Map<String, String> undamaged = checksums(server);
-      Instant stop = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
-      Polling.until("the next second begins", () -> Instant.now().isAfter(stop));
+      Instant stop = Polling.nextSecond();
       server.run("use candour; delete from lease");
 
       String restored =
@@ -214,16 +207,7 @@ class BinaryLogIT {
   }
 
   private static Map<String, String> checksums(BinlogServer server) throws SQLException {
-    Map<String, String> sums = new TreeMap<>();
-    try (Connection owner = DriverManager.getConnection(server.url(), OWNER, OWNER_PASSWORD);
-        Statement statement = owner.createStatement()) {
-      for (String table : List.of("person", "lease", "partnership", "framework", "calendar")) {
-        try (var row = statement.executeQuery("checksum table " + table)) {
-          row.next();
-          sums.put(table, row.getString(2));
-        }
-      }
-    }
-    return sums;
+    List<String> tables = List.of("person", "lease", "partnership", "framework", "calendar");
+    return ExternalDatabaseFixture.checksums(server.url(), tables);
   }
 }

@@ -1,20 +1,17 @@
 package org.candour.deploy.production;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
+import org.candour.deploy.launch.CommandRun;
 import org.candour.deploy.launch.RunningService;
+import org.candour.deploy.production.UnprivilegedHost.Server;
 
 /** A MySQL or MariaDB server with binary logging and its own data directory. */
-record BinlogServer(Path programs, Path data, int port, Process process) implements AutoCloseable {
+record BinlogServer(Path programs, int port, Server server) implements AutoCloseable {
 
   /** Starts a server from the binaries in this directory. */
   static BinlogServer start(Path programs) throws IOException, InterruptedException {
@@ -37,7 +34,7 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
     if (!maria) {
       asUser(install);
     }
-    done(new ProcessBuilder(install).directory(programs.toFile()), data, "");
+    CommandRun.of(new ProcessBuilder(install).directory(programs.toFile()), "").expect(0);
     int port = RunningService.freePort();
     List<String> serve =
         command(
@@ -55,14 +52,8 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
             ? List.of("--basedir=" + programs)
             : List.of("--mysqlx=OFF", "--gtid-mode=ON", "--enforce-gtid-consistency=ON"));
     asUser(serve);
-    Process process =
-        new ProcessBuilder(serve)
-            .redirectErrorStream(true)
-            .redirectOutput(data.resolve("server.log").toFile())
-            .start();
-    BinlogServer server = new BinlogServer(programs, data, port, process);
-    server.awaitReady();
-    return server;
+    Server server = Server.start(new ProcessBuilder(serve), data.resolve("server.log"));
+    return new BinlogServer(programs, port, server.awaitPort(port));
   }
 
   private static List<String> command(Path program, String... options) {
@@ -71,24 +62,11 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
     return command;
   }
 
-  private static void asUser(List<String> command) {
+  /** A database server refuses to run as root unless it is told to. */
+  static void asUser(List<String> command) {
     if (System.getProperty("user.name").equals("root")) {
       command.add("--user=root");
     }
-  }
-
-  private void awaitReady() throws IOException, InterruptedException {
-    for (int i = 0; i < 600; i++) {
-      try (Socket socket = new Socket()) {
-        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1_000);
-        return;
-      } catch (IOException e) {
-        if (process.waitFor(100, TimeUnit.MILLISECONDS)) {
-          break;
-        }
-      }
-    }
-    throw new IOException(Files.readString(data.resolve("server.log")));
   }
 
   String url() {
@@ -99,12 +77,9 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
 
   /** Executes SQL as the administrator, using the server's own client. */
   void run(String sql) throws IOException, InterruptedException {
-    done(
-        new ProcessBuilder(
-            command(
-                client(), "--no-defaults", "--host=127.0.0.1", "--port=" + port, "--user=root")),
-        data,
-        sql);
+    List<String> client =
+        command(client(), "--no-defaults", "--host=127.0.0.1", "--port=" + port, "--user=root");
+    CommandRun.of(new ProcessBuilder(client), sql).expect(0);
   }
 
   boolean isMariaDb() {
@@ -115,24 +90,8 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
     return programs.resolve(isMariaDb() ? "bin/mariadb" : "bin/mysql");
   }
 
-  private static void done(ProcessBuilder command, Path data, String input)
-      throws IOException, InterruptedException {
-    Process process =
-        command.redirectErrorStream(true).redirectOutput(data.resolve("said").toFile()).start();
-    process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
-    process.getOutputStream().close();
-    if (process.waitFor() != 0) {
-      throw new IOException(Files.readString(data.resolve("said")));
-    }
-  }
-
   @Override
   public void close() {
-    process.destroy();
-    try {
-      process.waitFor();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    server.stop();
   }
 }

@@ -7,10 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -34,11 +30,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.candour.application.common.crypto.Secret;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.application.people.auth.SessionLimits;
 import org.candour.application.people.auth.SessionService;
 import org.candour.deploy.launch.CommandRun;
+import org.candour.deploy.launch.Http;
 import org.candour.deploy.launch.Polling;
 import org.candour.deploy.webhooks.FakeWebhookReceiver;
 import org.candour.domain.tenancy.PartnershipId;
@@ -123,8 +121,7 @@ class ClusterIT {
     String made =
         "umask 077; openssl genpkey -algorithm ed25519 -out heads.pem;"
             + " openssl rand -base64 32 > files.key";
-    int ended = new ProcessBuilder("sh", "-ec", made).directory(folder.toFile()).start().waitFor();
-    assertEquals(0, ended);
+    CommandRun.of(new ProcessBuilder("sh", "-ec", made).directory(folder.toFile())).expect(0);
     Path keys = folder.toAbsolutePath();
     return Map.of(
         "CANDOUR_HEADS_KEY", keys.resolve("heads.pem").toString(),
@@ -143,20 +140,13 @@ class ClusterIT {
 
   @Test
   void rate_limits_are_shared_by_all_nodes() throws Exception {
-    HttpClient http = HttpClient.newHttpClient();
     Instant begun = Instant.now();
     int asked = 0;
     int last = 0;
     while (last != 429 && asked < 1_000) {
       URI node = nodes.get(asked % nodes.size()).address();
       last =
-          http.send(
-                  HttpRequest.newBuilder(node.resolve("/sign-in"))
-                      .header("Content-Type", "application/x-www-form-urlencoded")
-                      .header("X-Forwarded-For", "203.0.113.9")
-                      .POST(BodyPublishers.ofString("person=x"))
-                      .build(),
-                  BodyHandlers.discarding())
+          Http.postForm(node.resolve("/sign-in"), "person=x", "X-Forwarded-For", "203.0.113.9")
               .statusCode();
       asked++;
     }
@@ -211,16 +201,18 @@ class ClusterIT {
         new RoundRobinBalancer(nodes.stream().map(ServiceNode::address).toList());
     AcknowledgedWrites acknowledged = new AcknowledgedWrites();
     AtomicBoolean enough = new AtomicBoolean();
-    registerWebhook(balancer);
-    String first = user(balancer, PROGRAMS.get(0), acknowledged, enough).refer();
+    Function<String, ClusterUser> user =
+        person -> new ClusterUser(balancer, issuer, person, acknowledged, enough);
+    user.apply(PROGRAMS.get(0)).registerWebhook(told.url());
+    String first = user.apply(PROGRAMS.get(0)).refer();
     int more = entries().get(first) - 1; // a referral is more than one entry
     ExecutorService threads = Executors.newCachedThreadPool();
     List<Future<Boolean>> all = new ArrayList<>();
     for (String program : PROGRAMS) {
-      all.add(threads.submit(user(balancer, program, acknowledged, enough).apiClient()));
+      all.add(threads.submit(user.apply(program).apiClient()));
     }
     for (String person : PEOPLE) {
-      all.add(threads.submit(user(balancer, person, acknowledged, enough).reader(session(person))));
+      all.add(threads.submit(user.apply(person).reader(session(person))));
     }
     Map<String, Duration> gaps = new TreeMap<>();
     try {
@@ -261,14 +253,6 @@ class ClusterIT {
     assertEquals(Set.of(), lost);
     assertDeliveredOnce(acknowledged.entries().keySet());
     CommandRun.of(folder.resolve("node-0"), on(0), "verify").expect(0);
-  }
-
-  private ClusterUser user(
-      RoundRobinBalancer service,
-      String person,
-      AcknowledgedWrites acknowledged,
-      AtomicBoolean enough) {
-    return new ClusterUser(service, issuer, person, acknowledged, enough);
   }
 
   /** Kills each database server and service node in turn, restarting it before the next. */
@@ -329,23 +313,6 @@ class ClusterIT {
   }
 
   // --- a job that runs on one node at a time: webhook delivery for each case ---
-
-  private void registerWebhook(RoundRobinBalancer balancer) throws Exception {
-    int answered =
-        balancer
-            .send(
-                "/api/partnerships/" + ProductionLikeService.PARTNERSHIP + "/callbacks",
-                HttpRequest.newBuilder()
-                    .header("Authorization", "Bearer " + issuer.token(PROGRAMS.get(0)))
-                    .header("Content-Type", "application/json")
-                    .POST(
-                        BodyPublishers.ofString(
-                            "{\"address\": \""
-                                + told.url()
-                                + "\", \"kinds\": [\"case-referred\"]}")))
-            .statusCode();
-    assertEquals(201, answered);
-  }
 
   /** A message claimed by a failed node is delivered later by another, under the same id. */
   private void assertDeliveredOnce(Set<String> references) {

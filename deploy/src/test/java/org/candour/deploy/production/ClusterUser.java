@@ -1,7 +1,7 @@
 package org.candour.deploy.production;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -11,39 +11,26 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.candour.application.common.crypto.Secret;
+import org.candour.deploy.launch.Http;
 
 /**
  * A simulated user who works through node failures, as an API client or on the pages. Any
  * unexpected response ends the run.
  */
-final class ClusterUser {
-  private static final String CASES =
-      "/api/partnerships/" + ProductionLikeService.PARTNERSHIP + "/cases";
+record ClusterUser(
+    RoundRobinBalancer service,
+    FakeTokenIssuer issuer,
+    String person,
+    AcknowledgedWrites acknowledged,
+    AtomicBoolean enough) {
+  private static final String API = "/api/partnerships/" + ProductionLikeService.PARTNERSHIP;
+  private static final String CASES = API + "/cases";
   private static final String PAGES = "/p/" + ProductionLikeService.PARTNERSHIP;
-  private static final ObjectMapper JSON = new ObjectMapper();
+
   private static final int ENTRIES = 8;
 
   /** The rate limit allows a sustained rate of one referral per second. */
   private static final long PAUSE = 150;
-
-  private final RoundRobinBalancer service;
-  private final FakeTokenIssuer issuer;
-  private final String person;
-  private final AcknowledgedWrites acknowledged;
-  private final AtomicBoolean enough;
-
-  ClusterUser(
-      RoundRobinBalancer service,
-      FakeTokenIssuer issuer,
-      String person,
-      AcknowledgedWrites acknowledged,
-      AtomicBoolean enough) {
-    this.service = service;
-    this.issuer = issuer;
-    this.person = person;
-    this.acknowledged = acknowledged;
-    this.enough = enough;
-  }
 
   /** Returns an API client task that refers cases and records an entry in each. */
   Callable<Boolean> apiClient() {
@@ -63,11 +50,11 @@ final class ClusterUser {
   }
 
   /** Refers a new case. */
-  String refer() throws GeneralSecurityException, InterruptedException, IOException {
+  String refer() throws GeneralSecurityException, InterruptedException {
     String referral =
         "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'abuse':"
             + " 'known', 'seriously-harmed': true}, 'answers': {'reason': 'A test.'}}";
-    String reference = JSON.readTree(post(CASES, referral, 201)).path("reference").asText();
+    String reference = Http.json(post(CASES, referral, 201)).path("reference").asText();
     acknowledged.entry(reference);
     return reference;
   }
@@ -75,15 +62,20 @@ final class ClusterUser {
   /** Posts with an idempotency key, so that retries are recorded only once. */
   private String post(String path, String json, int expected)
       throws GeneralSecurityException, InterruptedException {
-    return expectStatus(
-            service.send(
-                path,
-                authorized()
-                    .header("Content-Type", "application/json")
-                    .header("Idempotency-Key", UUID.randomUUID().toString())
-                    .POST(BodyPublishers.ofString(json.replace('\'', '"')))),
-            expected)
-        .body();
+    HttpRequest.Builder request =
+        posting(json).header("Idempotency-Key", UUID.randomUUID().toString());
+    return expectStatus(service.send(path, request), expected).body();
+  }
+
+  void registerWebhook(URI receiver) throws GeneralSecurityException, InterruptedException {
+    String webhook = "{'address': '" + receiver + "', 'kinds': ['case-referred']}";
+    expectStatus(service.send(API + "/callbacks", posting(webhook)), 201);
+  }
+
+  private HttpRequest.Builder posting(String json) throws GeneralSecurityException {
+    return authorized()
+        .header("Content-Type", "application/json")
+        .POST(BodyPublishers.ofString(json.replace('\'', '"')));
   }
 
   private HttpRequest.Builder authorized() throws GeneralSecurityException {
@@ -105,17 +97,10 @@ final class ClusterUser {
           expectStatus(page(at, cookies), 200);
           String id = UUID.randomUUID().toString();
           HttpRequest.Builder note =
-              HttpRequest.newBuilder()
-                  .header("Cookie", cookies)
-                  .header("Content-Type", "application/x-www-form-urlencoded")
-                  .POST(
-                      BodyPublishers.ofString(
-                          "csrf=" + form + "&do=write&text=Ring+them.&note=" + id));
+              Http.form("csrf=" + form + "&do=write&text=Ring+them.&note=" + id)
+                  .header("Cookie", cookies);
           String next =
-              expectStatus(service.send(at + "/notes", note), 303)
-                  .headers()
-                  .firstValue("Location")
-                  .orElse("");
+              Http.header(expectStatus(service.send(at + "/notes", note), 303), "Location");
           // A release before 1.0.0 returns to another page, but with the same message.
           if (!next.contains("done=noted")) {
             throw new IOException("after a note comes " + next);

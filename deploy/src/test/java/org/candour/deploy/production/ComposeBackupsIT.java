@@ -76,7 +76,7 @@ class ComposeBackupsIT {
     addAccount(1);
     compose.run("backup catch-up").expect(0);
     String backup = names().last();
-    Instant afterBackup = nextSecond();
+    Instant afterBackup = Polling.nextSecond();
     String kept;
     String lost;
     Instant chosen;
@@ -84,7 +84,7 @@ class ComposeBackupsIT {
     try (ComposeCasework work = new ComposeCasework(compose, bucket)) {
       kept = work.refer("Nia Alder");
       addAccount(2);
-      chosen = nextSecond();
+      chosen = Polling.nextSecond();
       addAccount(3);
       work.eraseName(firstCase);
       lost = work.refer("Oli Birch");
@@ -259,11 +259,5 @@ class ComposeBackupsIT {
         compose.sql(
             "select concat(table_schema, '.', table_name) from information_schema.tables where table_schema in ('candour', 'keycloak') and table_name not in ('restored', 'flyway_schema_history') order by 1");
     return compose.sql("checksum table " + String.join(", ", tables));
-  }
-
-  private static Instant nextSecond() {
-    Instant next = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
-    Polling.until("the next second", () -> Instant.now().isAfter(next));
-    return next;
   }
 }

@@ -1,7 +1,6 @@
 package org.candour.deploy.production;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,6 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.candour.deploy.database.EmbeddedDatabase;
+import org.candour.deploy.launch.CommandRun;
+import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
 import org.candour.persistence.CloseableStore;
@@ -75,7 +76,8 @@ final class ExternalDatabaseFixture implements AutoCloseable {
     DataDirectory home =
         DataDirectory.acquire(Path.of("target/it", "foreign-" + UUID.randomUUID()));
     EmbeddedDatabase server = EmbeddedDatabase.start(PROGRAMS, home);
-    Administrator root = sql -> bySocket(home.folder(), sql);
+    Administrator root =
+        sql -> CommandRun.of(new DatabaseClient(home.folder()).command(), sql).expect(0);
     root.does("drop database candour; drop user candour_owner, candour_runtime;" + statements());
     return new ExternalDatabaseFixture(
         server.owner().url().replaceFirst("[?].*", ""),
@@ -115,30 +117,6 @@ final class ExternalDatabaseFixture implements AutoCloseable {
         .replace("app-password", RUNTIME_PASSWORD);
   }
 
-  /**
-   * Executes SQL through the local socket, as docs/embedded-database.md describes for
-   * administrators.
-   */
-  private static void bySocket(Path home, String sql) throws IOException, InterruptedException {
-    Path path = home.resolve("administrator.txt");
-    Process client =
-        new ProcessBuilder(
-                PROGRAMS.resolve("bin/mariadb").toString(),
-                "--no-defaults",
-                "--skip-ssl",
-                "--socket=server.sock",
-                "--user=" + System.getProperty("user.name"))
-            .directory(home.resolve("database/data").toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(path.toFile())
-            .start();
-    client.getOutputStream().write(sql.getBytes(StandardCharsets.UTF_8));
-    client.getOutputStream().close();
-    if (client.waitFor() != 0) {
-      throw new IllegalStateException(Files.readString(path));
-    }
-  }
-
   /** Switches between writable and read-only, as on a server after failover. */
   void writable(boolean now) throws IOException, InterruptedException, SQLException {
     administrator.does("set global read_only = " + (now ? 0 : 1));
@@ -172,6 +150,14 @@ final class ExternalDatabaseFixture implements AutoCloseable {
     return StandaloneStoreFactory.open(url, RUNTIME, RUNTIME_PASSWORD, 1);
   }
 
+  /** Executes a statement as the owner. */
+  void update(String sql) throws SQLException {
+    try (Connection owner = asOwner();
+        Statement statement = owner.createStatement()) {
+      statement.executeUpdate(sql);
+    }
+  }
+
   /** Runs a query as the owner and returns its first column. */
   List<String> query(String sql) throws SQLException {
     try (Connection owner = asOwner()) {
@@ -195,24 +181,24 @@ final class ExternalDatabaseFixture implements AutoCloseable {
    * startup.
    */
   Map<String, String> contents() throws SQLException {
-    Map<String, String> all = new TreeMap<>();
-    for (String table :
+    List<String> tables =
         query(
             "select table_name from information_schema.tables"
                 + " where table_schema = database() and table_name not in"
-                + " ('lease', 'job_visit', 'pace', 'head_key', 'signed_head', 'head_leaf')")) {
-      all.put(table, checksum(table));
-    }
-    return all;
+                + " ('lease', 'job_visit', 'pace', 'head_key', 'signed_head', 'head_leaf')");
+    return checksums(url, tables);
   }
 
-  private String checksum(String table) throws SQLException {
-    try (Connection owner = asOwner();
+  static Map<String, String> checksums(String url, List<String> tables) throws SQLException {
+    Map<String, String> sums = new TreeMap<>();
+    try (Connection owner = DriverManager.getConnection(url, OWNER, OWNER_PASSWORD);
         Statement statement = owner.createStatement();
-        ResultSet row = statement.executeQuery("checksum table " + table)) {
-      row.next();
-      return row.getString(2);
+        ResultSet rows = statement.executeQuery("checksum table " + String.join(", ", tables))) {
+      while (rows.next()) {
+        sums.put(rows.getString(1), rows.getString(2));
+      }
     }
+    return sums;
   }
 
   @Override

@@ -53,17 +53,14 @@ final class FakeTokenIssuer implements AutoCloseable {
   }
 
   private void handle(HttpExchange exchange) throws IOException {
-    byte[] keys = keys().getBytes(StandardCharsets.UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", "application/json");
     exchange.getResponseHeaders().set("Cache-Control", "max-age=" + KEPT_SECONDS);
-    exchange.sendResponseHeaders(silent.get() ? 503 : 200, keys.length);
-    exchange.getResponseBody().write(keys);
-    exchange.close();
+    sendJson(exchange, silent.get() ? 503 : 200, keys());
   }
 
   private void discovery(HttpExchange exchange) throws IOException {
     sendJson(
         exchange,
+        200,
         """
         {"issuer": "%1$s", "authorization_endpoint": "%1$s/authorize", "token_endpoint": "%1$s/token",
          "jwks_uri": "%1$s/keys", "response_types_supported": ["code"],
@@ -77,15 +74,16 @@ final class FakeTokenIssuer implements AutoCloseable {
     String idToken = idTokensByCode.remove(URLUtils.parseParameters(form).get("code").get(0));
     sendJson(
         exchange,
+        200,
         "{\"token_type\": \"Bearer\", \"access_token\": \"unused\", \"id_token\": \""
             + idToken
             + "\"}");
   }
 
-  private static void sendJson(HttpExchange exchange, String json) throws IOException {
+  private static void sendJson(HttpExchange exchange, int status, String json) throws IOException {
     byte[] body = json.getBytes(StandardCharsets.UTF_8);
     exchange.getResponseHeaders().set("Content-Type", "application/json");
-    exchange.sendResponseHeaders(200, body.length);
+    exchange.sendResponseHeaders(status, body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
   }
@@ -151,11 +149,6 @@ final class FakeTokenIssuer implements AutoCloseable {
   /** Returns a valid token for the service. */
   String token(String person) throws GeneralSecurityException {
     return draft(person).signedBy(key);
-  }
-
-  /** Returns a token signed with this issuer's key, with any issuer and audience. */
-  String token(String person, String issuer, String audience) throws GeneralSecurityException {
-    return draft(person).withClaim("iss", issuer).withClaim("aud", audience).signedBy(key);
   }
 
   /** Returns an unsigned token for the service. */

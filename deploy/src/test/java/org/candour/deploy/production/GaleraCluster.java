@@ -1,7 +1,6 @@
 package org.candour.deploy.production;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -11,7 +10,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.deploy.launch.Polling;
@@ -37,10 +35,7 @@ final class GaleraCluster implements AutoCloseable {
       servers.add(new GaleraServer(this.folder.resolve("n" + i), this));
     }
     Path script = folder.resolve(SCRIPT);
-    try (InputStream in =
-        Objects.requireNonNull(GaleraCluster.class.getResourceAsStream("/cluster/" + SCRIPT))) {
-      Files.copy(in, script);
-    }
+    Files.copy(Path.of("src/test/resources/cluster", SCRIPT), script);
     script.toFile().setExecutable(true);
   }
 
@@ -120,12 +115,6 @@ final class GaleraCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      for (GaleraServer galeraServer : servers) {
-        galeraServer.stop();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    servers.forEach(GaleraServer::stop);
   }
 }

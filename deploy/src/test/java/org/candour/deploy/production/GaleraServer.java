@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.deploy.launch.CommandRun;
 
 /** One database server of a {@link GaleraCluster}. */
 final class GaleraServer {
@@ -83,13 +84,11 @@ final class GaleraServer {
   }
 
   private String run(List<String> command) throws IOException, InterruptedException {
-    Path path = folder.resolve("said.txt");
-    int ended = process(command).redirectOutput(path.toFile()).start().waitFor();
-    String all = Files.readString(path);
-    if (ended != 0) {
-      throw new IOException(all);
+    CommandRun run = CommandRun.of(process(command));
+    if (run.exitCode() != 0) {
+      throw new IOException(run.output());
     }
-    return all;
+    return run.output();
   }
 
   private ProcessBuilder process(List<String> command) {
@@ -138,14 +137,8 @@ final class GaleraServer {
                     + ";ist.recv_addr=127.0.0.1:"
                     + changes));
     command.addAll(List.of(more));
-    asUser(command);
+    BinlogServer.asUser(command);
     return command;
-  }
-
-  private static void asUser(List<String> command) {
-    if (System.getProperty("user.name").equals("root")) {
-      command.add("--user=root");
-    }
   }
 
   Connection asAdministrator() throws SQLException {
@@ -176,10 +169,10 @@ final class GaleraServer {
         && Integer.toString(size).equals(says.get("wsrep_cluster_size"));
   }
 
-  void stop() throws InterruptedException {
+  void stop() {
     if (process != null) {
       process.destroy();
-      process.waitFor();
+      process.onExit().join();
     }
   }
 }

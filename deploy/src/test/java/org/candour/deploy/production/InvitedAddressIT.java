@@ -15,27 +15,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 @DisplayName("With a real identity provider, an invitation")
-@ExtendWith(ProductionLikeService.Resolver.class)
 @Tag("long")
-class InvitedAddressIT {
-  private static final String API = "/partnerships/" + ProductionLikeService.PARTNERSHIP;
-  private static final String PAGES = "/p/" + ProductionLikeService.PARTNERSHIP;
+class InvitedAddressIT extends AbstractProductionLikeTest {
   private static final String[] NEWEST = {ApiVersionFallbacks.HEADER, "2026-12-26"};
   private static final String OTHER = "jh@elsewhere.example";
   private static final String ACCEPT = "I am Jo Hartley";
 
-  private final ProductionLikeService service;
   private final TestApiClient businessUnit;
   private final String invitedAddress =
       "jo." + UUID.randomUUID().toString().substring(0, 8) + "@school.example";
   private final String link;
 
-  InvitedAddressIT(ProductionLikeService service) throws GeneralSecurityException {
-    this.service = service;
-    businessUnit = client(service.issuer().draft(ProductionLikeService.OPERATOR));
+  InvitedAddressIT() throws GeneralSecurityException {
+    businessUnit = service.client(service.issuer().draft(ProductionLikeService.OPERATOR));
     link =
         linkIn(
             record(
@@ -46,10 +40,6 @@ class InvitedAddressIT {
   @AfterEach
   void logs_no_address() {
     assertThat(service.log()).doesNotContain(invitedAddress, OTHER);
-  }
-
-  private TestApiClient client(TestJwtBuilder account) throws GeneralSecurityException {
-    return TestApiClient.of(service.api(), account.signedBy(service.issuer().key()));
   }
 
   private TestJwtBuilder account(String email, boolean verified) {
@@ -82,13 +72,9 @@ class InvitedAddressIT {
         .at("/invited/accountsToConfirm/0");
   }
 
-  private PageSession signIn(TestJwtBuilder account) throws Exception {
-    return PageSession.signIn(service, account, true);
-  }
-
   @Test
   void waits_for_confirmation_if_the_tokens_address_is_not_verified() throws Exception {
-    TestApiClient invitee = client(account(invitedAddress, false));
+    TestApiClient invitee = service.client(account(invitedAddress, false));
     JsonNode waiting = join(invitee, link, NEWEST).expectStatus(202).body();
     assertThat(waiting.path("awaitingConfirmation").asBoolean()).isTrue();
     assertThat(join(invitee, link).expectStatus(422).reasons())
@@ -101,7 +87,8 @@ class InvitedAddressIT {
     assertThat(account.path("addressVerified").asBoolean()).isFalse();
     String confirm = "{'do':'confirm-account','request':" + account.path("request") + "}";
     invitee.post(API + "/people/entries", confirm).expectStatus(404);
-    client(service.issuer().draft(ProductionLikeService.NEIGHBOURS_OPERATOR))
+    service
+        .client(service.issuer().draft(ProductionLikeService.NEIGHBOURS_OPERATOR))
         .post(API + "/people/entries", confirm)
         .expectStatus(404);
 
@@ -117,7 +104,7 @@ class InvitedAddressIT {
 
   @Test
   void gets_a_new_link_when_a_token_with_another_address_is_declined() throws Exception {
-    TestApiClient stranger = client(account(OTHER, true));
+    TestApiClient stranger = service.client(account(OTHER, true));
     join(stranger, link, NEWEST).expectStatus(202);
 
     String newLink =
@@ -127,7 +114,7 @@ class InvitedAddressIT {
     assertThat(join(stranger, link, NEWEST).expectStatus(422).reasons())
         .contains("did not confirm");
     stranger.get(API).expectStatus(404);
-    join(client(account(invitedAddress, true)), newLink).expectStatus(200);
+    join(service.client(account(invitedAddress, true)), newLink).expectStatus(200);
   }
 
   @Test

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.awaitility.Awaitility;
 import org.candour.deploy.browser.BrowserUser;
+import org.candour.deploy.launch.Polling;
 import org.candour.domain.time.LondonTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -28,28 +26,7 @@ class JoiningIT extends AbstractKeycloakTest {
   /** Asks a new school for a return in a new case, and returns the case's URL. */
   private String ask(String school, String person, String address) {
     BrowserUser ann = new BrowserUser(manager(), KeycloakBackedService.PARTNERSHIP);
-    String aCase =
-        ann.refers(
-            "adult-rapid-review",
-            "cnwl",
-            LondonTime.dayOf(Instant.now()),
-            Map.of(
-                "subject",
-                "adult",
-                "subject-name",
-                person,
-                "abuse",
-                "suspected",
-                "died",
-                "no",
-                "seriously-harmed",
-                "yes",
-                "place",
-                "our-area",
-                "care-needs",
-                "yes",
-                "worked-together",
-                "yes"));
+    String aCase = ann.refersAdult(person, LondonTime.dayOf(Instant.now()));
     ann.page().navigate(aCase + "/reviews/review-1/agencies");
     ann.page().getByText("Add a school, surgery or other organisation").click();
     ann.answer("organisation-1-name", school);
@@ -234,20 +211,14 @@ class JoiningIT extends AbstractKeycloakTest {
   @Test
   void nothing_is_lost_while_the_mail_server_is_down() throws SQLException {
     String address = "hannah@ford.example";
+    String failed =
+        "select id from outbox where kind = 'invited' and state = 'waiting' and why <> ''";
     service.whileMailIsDown(
         () -> {
           ask("Ford School", "Morgan Alder", address);
-          Awaitility.await("a failed delivery")
-              .atMost(Duration.ofMinutes(2))
-              .until(
-                  () ->
-                      !service
-                          .database()
-                          .query(
-                              "select id from outbox where kind = 'invited' and state = 'waiting' and why <> ''")
-                          .isEmpty());
+          Polling.until("a failed delivery", () -> !service.database().query(failed).isEmpty());
         });
-    service.change("update outbox set next_at = put_at where state = 'waiting'");
+    service.database().update("update outbox set next_at = put_at where state = 'waiting'");
     Page page = browser();
     page.navigate(service.linkSentTo(address));
     press(page, "Continue");

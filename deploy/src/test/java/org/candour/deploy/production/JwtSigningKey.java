@@ -1,6 +1,10 @@
 package org.candour.deploy.production;
 
-import java.math.BigInteger;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.RSAKey;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -9,8 +13,7 @@ import java.security.Signature;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.ECGenParameterSpec;
-import java.util.Arrays;
-import java.util.Base64;
+import org.candour.deploy.launch.Http;
 
 /**
  * A key pair that signs test tokens.
@@ -20,9 +23,7 @@ import java.util.Base64;
  * @param javaAlgorithm the algorithm's name in Java
  */
 record JwtSigningKey(String id, String algorithm, String javaAlgorithm, KeyPair pair) {
-  private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
   private static final int RSA_BITS = 2048;
-  private static final int EC_BYTES = 32;
 
   static JwtSigningKey rsa(String id) throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
@@ -51,36 +52,11 @@ record JwtSigningKey(String id, String algorithm, String javaAlgorithm, KeyPair 
 
   /** Returns the public key as a JWK. */
   String jwk() {
-    String numbers =
+    JWK key =
         pair.getPublic() instanceof RSAPublicKey rsa
-            ? "'kty':'RSA','n':'%s','e':'%s'"
-                .formatted(number(rsa.getModulus()), number(rsa.getPublicExponent()))
-            : point((ECPublicKey) pair.getPublic());
-    return ("{'use':'sig','alg':'" + algorithm + "','kid':'" + id + "'," + numbers + "}")
-        .replace('\'', '"');
-  }
-
-  private static String point(ECPublicKey key) {
-    return "'kty':'EC','crv':'P-256','x':'%s','y':'%s'"
-        .formatted(
-            BASE64.encodeToString(fixed(key.getW().getAffineX())),
-            BASE64.encodeToString(fixed(key.getW().getAffineY())));
-  }
-
-  private static byte[] fixed(BigInteger number) {
-    byte[] plain = unsignedBytes(number);
-    byte[] all = new byte[EC_BYTES];
-    System.arraycopy(plain, 0, all, EC_BYTES - plain.length, plain.length);
-    return all;
-  }
-
-  private static String number(BigInteger number) {
-    return BASE64.encodeToString(unsignedBytes(number));
-  }
-
-  /** Returns the number's bytes without the leading zero sign byte. */
-  private static byte[] unsignedBytes(BigInteger number) {
-    byte[] bytes = number.toByteArray();
-    return Arrays.copyOfRange(bytes, bytes[0] == 0 ? 1 : 0, bytes.length);
+            ? new RSAKey.Builder(rsa).build()
+            : new ECKey.Builder(Curve.P_256, (ECPublicKey) pair.getPublic()).build();
+    ObjectNode json = (ObjectNode) Http.json(key.toJSONString());
+    return json.put("use", "sig").put("alg", algorithm).put("kid", id).toString();
   }
 }

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Page;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.candour.deploy.browser.BrowserUser;
 import org.candour.deploy.launch.CommandRun;
+import org.candour.deploy.launch.Http;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -105,13 +103,7 @@ class KeycloakAccountsIT extends AbstractKeycloakTest {
   @Test
   void an_invited_teacher_registers_and_later_moves_to_an_organisations_account() throws Exception {
     Page manager = manager();
-    manager.navigate(HOME + "/people/invite");
-    BrowserUser form = new BrowserUser(manager, KeycloakBackedService.PARTNERSHIP);
-    form.answer("address", "jo@school.example");
-    form.answer("name", "Jo Hartley");
-    form.answer("what", "Detective Inspector, Thames Valley Police");
-    press(manager, "Continue");
-    press(manager, "Send invitation");
+    invite(manager, "Jo Hartley", "jo@school.example");
 
     Page jo = startByLink(browser(), service.linkSentTo("jo@school.example"), "jo@school.example");
     setUpApp(jo);
@@ -293,12 +285,8 @@ class KeycloakAccountsIT extends AbstractKeycloakTest {
         .isEqualTo(200);
   }
 
-  private HttpResponse<String> callApi(String token) throws Exception {
-    return HttpClient.newHttpClient()
-        .send(
-            HttpRequest.newBuilder(service.address().resolve("/api/partnerships"))
-                .header("Authorization", "Bearer " + token)
-                .build(),
-            HttpResponse.BodyHandlers.ofString());
+  private HttpResponse<String> callApi(String token) {
+    return Http.get(
+        service.address().resolve("/api/partnerships"), "Authorization", "Bearer " + token);
   }
 }

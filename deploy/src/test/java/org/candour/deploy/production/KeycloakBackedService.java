@@ -1,16 +1,14 @@
 package org.candour.deploy.production;
 
+import static org.candour.deploy.launch.Unchecked.unchecked;
+
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
-import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.MimeMessage;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +23,7 @@ import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.support.TypeBasedParameterResolver;
 
 /**
  * The service with Keycloak as its OIDC provider, and a browser. All three start once for all tests
@@ -76,14 +74,6 @@ final class KeycloakBackedService implements AutoCloseable {
     signIn.await();
   }
 
-  private static KeycloakBackedService start() {
-    try {
-      return new KeycloakBackedService();
-    } catch (Exception e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
   URI address() {
     return running.baseUrl();
   }
@@ -119,7 +109,7 @@ final class KeycloakBackedService implements AutoCloseable {
     return find("\\d{8}", nextEmail(address, "Your Candour code"));
   }
 
-  private static String find(String pattern, String text) {
+  static String find(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group();
   }
 
@@ -133,13 +123,8 @@ final class KeycloakBackedService implements AutoCloseable {
   }
 
   static String plainText(MimeMessage message) {
-    try {
-      return message.getSubject()
-          + "\n"
-          + ((Multipart) message.getContent()).getBodyPart(0).getContent();
-    } catch (IOException | MessagingException e) {
-      throw new IllegalStateException(e);
-    }
+    Multipart parts = (Multipart) unchecked(message::getContent);
+    return unchecked(() -> message.getSubject() + "\n" + parts.getBodyPart(0).getContent());
   }
 
   String log() {
@@ -154,17 +139,10 @@ final class KeycloakBackedService implements AutoCloseable {
     return database;
   }
 
-  /** Executes a statement as the database owner. */
-  int change(String sql) throws SQLException {
-    try (Connection owner = database.asOwner();
-        Statement statement = owner.createStatement()) {
-      return statement.executeUpdate(sql);
-    }
-  }
-
   /** Makes every session look idle for this many minutes. */
   void age(String minutes) throws SQLException {
-    change("update sign_in_session set seen_at = seen_at - interval " + minutes + " minute");
+    database.update(
+        "update sign_in_session set seen_at = seen_at - interval " + minutes + " minute");
   }
 
   @Override
@@ -177,19 +155,18 @@ final class KeycloakBackedService implements AutoCloseable {
   }
 
   /** Injects the service into the tests that request it. */
-  static final class Resolver implements ParameterResolver {
-    @Override
-    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-      return parameter.getParameter().getType() == KeycloakBackedService.class;
-    }
+  static final class Resolver extends TypeBasedParameterResolver<KeycloakBackedService> {
 
     @Override
-    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    public KeycloakBackedService resolveParameter(
+        ParameterContext parameter, ExtensionContext context) {
       return context
           .getRoot()
           .getStore(Namespace.create(KeycloakBackedService.class))
           .getOrComputeIfAbsent(
-              KeycloakBackedService.class, type -> start(), KeycloakBackedService.class);
+              KeycloakBackedService.class,
+              type -> unchecked(KeycloakBackedService::new),
+              KeycloakBackedService.class);
     }
   }
 }

@@ -1,7 +1,6 @@
 package org.candour.deploy.production;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.browser.BrowserTest.screenshot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -13,15 +12,9 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
-import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,57 +23,25 @@ import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.browser.AccessibilityChecker;
 import org.candour.deploy.browser.BrowserUser;
 import org.candour.deploy.browser.ReferralDriver;
-import org.junit.jupiter.api.AfterEach;
+import org.candour.deploy.launch.Http;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-@Tag("keycloak")
 @Tag("long")
 @DisplayName("With a real Keycloak as the sign-in")
-@ExtendWith(KeycloakBackedService.Resolver.class)
-class KeycloakIT {
-  private static final double PATIENCE = 60_000;
-  private static final String WORDS = "an invented pass phrase";
-  private static final String HOME = "/p/" + KeycloakBackedService.PARTNERSHIP;
+class KeycloakIT extends AbstractKeycloakTest {
+
   private static final String TEXT = "Alex was seen “on Monday” & <nobody> answered\nthe door.";
 
-  private final KeycloakBackedService service;
-  private final List<BrowserContext> opened = new ArrayList<>();
-
   KeycloakIT(KeycloakBackedService service) {
-    this.service = service;
-  }
-
-  @AfterEach
-  void closePages() {
-    opened.forEach(BrowserContext::close);
-  }
-
-  private BrowserContext browser(boolean scripts) {
-    BrowserContext context =
-        service
-            .chromium()
-            .browser()
-            .newContext(
-                new Browser.NewContextOptions()
-                    .setBaseURL(service.address().toString())
-                    .setLocale("en-GB")
-                    .setJavaScriptEnabled(scripts));
-    context.setDefaultTimeout(PATIENCE);
-    opened.add(context);
-    return context;
+    super(service);
   }
 
   private Page page() {
-    return browser(true).newPage();
-  }
-
-  private static void press(Page page, String button) {
-    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).first().click();
+    return open(new Browser.NewContextOptions());
   }
 
   /** Signs in from our sign-in page through Keycloak's. */
@@ -90,6 +51,12 @@ class KeycloakIT {
     }
     press(page, "Sign in");
     enterCredentials(page, name);
+  }
+
+  private static Page signInToWork(Page page, String name) {
+    signIn(page, name);
+    page.waitForURL("**/work");
+    return page;
   }
 
   private static void enterCredentials(Page page, String name) {
@@ -103,7 +70,7 @@ class KeycloakIT {
     if (page.locator("#username").isVisible()) {
       page.locator("#username").fill(name + "@example.org");
     }
-    page.locator("#password").fill(WORDS);
+    page.locator("#password").fill(PASSWORD);
     page.locator("#kc-login").click();
   }
 
@@ -125,18 +92,16 @@ class KeycloakIT {
       Page page = page();
       page.navigate(HOME + "/cases");
       assertTrue(page.url().contains("/sign-in?to="), page.url());
-      screenshot(page, "sign-in-broker");
-      AccessibilityChecker.assertNoViolations(page);
+      check(page, "sign-in-broker");
       press(page, "Sign in");
-      assertTrue(page.url().startsWith(service.signIn().issuer()), page.url());
+      assertTrue(page.url().startsWith(keycloak.issuer()), page.url());
       assertTrue(page.url().contains("code_challenge_method=S256"), page.url());
       enterCredentials(page, "ann");
       page.waitForURL("**" + HOME + "/cases");
       assertTrue(page.locator("header").innerText().contains("Ann Carter"));
       page.navigate("/");
       page.waitForURL("**" + HOME + "/work");
-      screenshot(page, "session");
-      AccessibilityChecker.assertNoViolations(page);
+      check(page, "session");
     }
 
     /** The invitation is not accepted, because other tests need Eve to have no role. */
@@ -145,13 +110,7 @@ class KeycloakIT {
       Page manager = page();
       signIn(manager, "ann");
       manager.waitForURL("**" + HOME + "/work");
-      manager.navigate(HOME + "/people/invite");
-      BrowserUser form = new BrowserUser(manager, KeycloakBackedService.PARTNERSHIP);
-      form.answer("address", "Eve@example.org");
-      form.answer("name", "Eve Frost");
-      form.answer("what", "Detective Inspector, Thames Valley Police");
-      press(manager, "Continue");
-      press(manager, "Send invitation");
+      invite(manager, "Eve Frost", "Eve@example.org");
       String link = service.linkSentTo("eve@example.org");
       manager.navigate(link);
       assertThat(main(manager)).contains("not verified for the email address");
@@ -185,8 +144,7 @@ class KeycloakIT {
       page.context()
           .addCookies(
               List.of(new Cookie("candour", "A".repeat(43)).setUrl(service.address().toString())));
-      signIn(page, "ann");
-      page.waitForURL("**/work");
+      signInToWork(page, "ann");
       assertNotEquals("A".repeat(43), cookie(page, "candour").orElseThrow());
       Cookie session =
           page.context().cookies().stream()
@@ -203,19 +161,12 @@ class KeycloakIT {
     @Test
     void is_refused_by_the_realm_without_a_code_challenge() throws Exception {
       String request =
-          service.signIn().endpoint("auth")
+          keycloak.endpoint("auth")
               + "?client_id=candour-pages&response_type=code&scope=openid&state=s&redirect_uri="
               + service.address().resolve("/sign-in/back");
       for (String less :
           List.of("", "&code_challenge=" + "a".repeat(43) + "&code_challenge_method=plain")) {
-        String answer =
-            HttpClient.newHttpClient()
-                .send(
-                    HttpRequest.newBuilder(URI.create(request + less)).build(),
-                    BodyHandlers.ofString())
-                .headers()
-                .firstValue("Location")
-                .orElse("");
+        String answer = Http.header(Http.get(URI.create(request + less)), "Location");
         assertTrue(answer.contains("error=invalid_request"), less + answer);
       }
     }
@@ -246,17 +197,8 @@ class KeycloakIT {
               .map(c -> c.name + "=" + c.value)
               .collect(Collectors.joining("; "));
       String credentials = "otp=" + AuthenticatorApp.OF_TEST_USERS.code();
-      return HttpClient.newHttpClient()
-          .send(
-              HttpRequest.newBuilder(URI.create(form))
-                  .header("Cookie", cookies)
-                  .header("Content-Type", "application/x-www-form-urlencoded")
-                  .POST(BodyPublishers.ofString(credentials))
-                  .build(),
-              BodyHandlers.ofString())
-          .headers()
-          .firstValue("Location")
-          .orElseThrow();
+      return Http.header(
+          Http.postForm(URI.create(form), credentials, "Cookie", cookies), "Location");
     }
   }
 
@@ -264,19 +206,16 @@ class KeycloakIT {
   class Signing_out {
     @Test
     void ends_the_session_here_in_every_window_and_there() {
-      service.signIn().admin("POST", "/users/" + KeycloakBackedService.BOB + "/logout", "");
-      Page page = page();
-      signIn(page, "bob");
-      page.waitForURL("**/work");
+      keycloak.admin("POST", "/users/" + KeycloakBackedService.BOB + "/logout", "");
+      Page page = signInToWork(page(), "bob");
       String sessions = "/users/" + KeycloakBackedService.BOB + "/sessions";
-      assertFalse(service.signIn().admin("GET", sessions, "").isEmpty());
+      assertFalse(keycloak.admin("GET", sessions, "").isEmpty());
       Page other = page.context().newPage();
       other.navigate(HOME + "/cases");
       press(page, "Sign out");
       page.waitForURL("**/signed-out*");
-      screenshot(page, "signed-out");
-      AccessibilityChecker.assertNoViolations(page);
-      assertTrue(service.signIn().admin("GET", sessions, "").isEmpty(), "it goes on there");
+      check(page, "signed-out");
+      assertTrue(keycloak.admin("GET", sessions, "").isEmpty(), "it goes on there");
       other.reload();
       assertTrue(other.url().contains("/sign-in?to="), other.url());
       press(other, "Sign in");
@@ -285,10 +224,9 @@ class KeycloakIT {
 
     @Test
     void is_shown_on_a_page_that_is_still_open() {
-      Page page = browser(true).newPage();
+      Page page = page();
       page.clock().install();
-      signIn(page, "ann");
-      page.waitForURL("**/work");
+      signInToWork(page, "ann");
       Page other = page.context().newPage();
       other.navigate(HOME + "/cases");
       press(other, "Sign out");
@@ -306,15 +244,13 @@ class KeycloakIT {
     void warns_before_it_ends_and_goes_on_when_asked_to() throws SQLException {
       Page page = page();
       page.clock().install();
-      signIn(page, "ann");
-      page.waitForURL("**/work");
+      signInToWork(page, "ann");
       service.age("26");
       page.clock().fastForward("25:30");
       Locator warning = page.locator("#session");
       warning.waitFor();
       assertTrue(warning.innerText().contains("You will be signed out in"), warning.innerText());
-      screenshot(page, "session-warning");
-      AccessibilityChecker.assertNoViolations(page);
+      check(page, "session-warning");
       press(page, "Stay signed in");
       warning.waitFor(
           new Locator.WaitForOptions()
@@ -326,14 +262,11 @@ class KeycloakIT {
 
     @Test
     void expires_when_idle() throws SQLException {
-      Page page = page();
-      signIn(page, "ann");
-      page.waitForURL("**/work");
+      Page page = signInToWork(page(), "ann");
       service.age("31");
       page.navigate(HOME + "/cases");
       assertTrue(page.url().contains("/session-ended?to=" + HOME + "/cases"), page.url());
-      screenshot(page, "session-ended");
-      AccessibilityChecker.assertNoViolations(page);
+      check(page, "session-ended");
       assertEquals("0", page.navigate("/session").text());
     }
   }
@@ -342,7 +275,7 @@ class KeycloakIT {
   class A_form_submitted_after_the_session_expired {
     @BeforeEach
     void deleteDrafts() throws SQLException {
-      service.change("delete from kept_form");
+      service.database().update("delete from kept_form");
     }
 
     private String form(Page page) {
@@ -366,24 +299,20 @@ class KeycloakIT {
 
     @Test
     void is_saved_and_offered_again_and_shown_with_its_text() throws SQLException {
-      Page page = page();
-      signIn(page, "ann");
-      page.waitForURL("**/work");
+      Page page = signInToWork(page(), "ann");
       String form = form(page);
 
       service.age("31");
       page.locator("button[value=next]").click();
       page.waitForURL("**/session-ended?form=draft**");
-      screenshot(page, "session-ended-kept");
-      AccessibilityChecker.assertNoViolations(page);
+      check(page, "session-ended-kept");
       press(page, "Sign in again");
       press(page, "Sign in");
       page.waitForURL(form);
       assertTrue(page.url().startsWith(form), page.url());
       assertEquals(TEXT, page.locator("main textarea:visible").first().inputValue());
 
-      screenshot(page, "kept-refilled");
-      AccessibilityChecker.assertNoViolations(page);
+      check(page, "kept-refilled");
       assertTrue(
           savedForms().contains(KeycloakBackedService.ANN), "nothing was sent by looking at it");
       referral(page).continueTo("check");
@@ -392,25 +321,20 @@ class KeycloakIT {
 
     @Test
     void is_hidden_from_other_users_and_can_be_discarded() throws SQLException {
-      Page page = page();
-      signIn(page, "bob");
-      page.waitForURL("**/work");
+      Page page = signInToWork(page(), "bob");
       form(page);
       service.age("31");
       page.locator("button[value=next]").click();
       page.waitForURL("**/session-ended?form=draft**");
       leave(page);
-      signIn(page, "ann");
-      page.waitForURL("**/work");
+      signInToWork(page, "ann");
       page.navigate("/kept");
       assertFalse(main(page).contains("Delete draft"), main(page));
       press(page, "Sign out");
       page.waitForURL("**/signed-out*");
-      signIn(page, "bob");
-      page.waitForURL("**/work");
+      signInToWork(page, "bob");
       page.navigate("/kept");
-      screenshot(page, "kept");
-      AccessibilityChecker.assertNoViolations(page);
+      check(page, "kept");
       press(page, "Delete draft");
       page.waitForURL("**/work");
       assertFalse(savedForms().contains(KeycloakBackedService.BOB));
@@ -418,16 +342,13 @@ class KeycloakIT {
 
     @Test
     void of_one_person_is_not_sent_as_another() {
-      Page page = page();
-      signIn(page, "ann");
-      page.waitForURL("**/work");
+      Page page = signInToWork(page(), "ann");
       form(page);
       Page other = page.context().newPage();
       other.navigate(HOME + "/work");
       press(other, "Sign out");
       other.waitForURL("**/signed-out*");
-      signIn(other, "bob");
-      other.waitForURL("**/work");
+      signInToWork(other, "bob");
       page.locator("button[value=next]").click();
       page.getByText("This form can no longer be sent").first().waitFor();
     }
@@ -448,11 +369,11 @@ class KeycloakIT {
     }
 
     private String token() {
-      return service.signIn().token("candour-programs", KeycloakServer.PROGRAMS_SECRET);
+      return keycloak.token("candour-programs", KeycloakServer.PROGRAMS_SECRET);
     }
 
     private JsonNode client(String name) {
-      return service.signIn().admin("GET", "/clients?clientId=" + name, "").get(0);
+      return keycloak.admin("GET", "/clients?clientId=" + name, "").get(0);
     }
 
     @Test
@@ -460,17 +381,9 @@ class KeycloakIT {
       TestApiClient program = with(token());
       assertEquals(
           0, program.get("/partnerships", "Partnerships").body().path("partnerships").size());
-      String sub =
-          service
-              .signIn()
-              .admin(
-                  "GET",
-                  "/clients/"
-                      + client("candour-programs").path("id").asText()
-                      + "/service-account-user",
-                  "")
-              .path("id")
-              .asText();
+      String account =
+          "/clients/" + client("candour-programs").path("id").asText() + "/service-account-user";
+      String sub = keycloak.admin("GET", account, "").path("id").asText();
       OtherNodeAppointments elsewhere =
           new OtherNodeAppointments(
               service.database(), KeycloakBackedService.PARTNERSHIP, KeycloakBackedService.ANN);
@@ -488,21 +401,17 @@ class KeycloakIT {
 
     @Test
     void of_the_same_issuer_but_for_another_audience_is_unauthenticated() {
-      service
-          .signIn()
-          .admin(
-              "POST",
-              "/clients",
-              "{\"clientId\":\"payroll\",\"secret\":\"s\",\"publicClient\":false,"
-                  + "\"standardFlowEnabled\":false,\"serviceAccountsEnabled\":true}");
-      with(service.signIn().token("payroll", "s")).get("/partnerships").expectStatus(401);
+      keycloak.admin(
+          "POST",
+          "/clients",
+          "{\"clientId\":\"payroll\",\"secret\":\"s\",\"publicClient\":false,"
+              + "\"standardFlowEnabled\":false,\"serviceAccountsEnabled\":true}");
+      with(keycloak.token("payroll", "s")).get("/partnerships").expectStatus(401);
     }
 
     @Test
     void cannot_use_the_session_of_a_page() {
-      Page page = page();
-      signIn(page, "ann");
-      page.waitForURL("**/work");
+      Page page = signInToWork(page(), "ann");
       assertEquals(401, page.navigate("/api/partnerships").status());
     }
   }

@@ -1,54 +1,32 @@
 package org.candour.deploy.production;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.candour.deploy.launch.CommandRun;
+import org.candour.deploy.launch.Http;
 import org.candour.deploy.launch.RunningService;
+import org.candour.deploy.production.UnprivilegedHost.Server;
 
 /**
  * A real Keycloak with the bundled realm and three fictional users. It keeps no data after it
  * stops.
  */
-final class KeycloakServer implements AutoCloseable {
+record KeycloakServer(int port, Server server) implements AutoCloseable {
   static final String PAGES_SECRET = "a secret for the pages of this test";
   static final String PROGRAMS_SECRET = "a secret for the programs of this test";
   private static final String ADMIN = "administrator";
   private static final String ADMIN_CLIENT = "set-up";
   private static final Path PEOPLE = Path.of("src/test/resources/sign-in/people.json");
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
-  private static final JsonMapper JSON = new JsonMapper();
-
-  private final HttpClient http = HttpClient.newHttpClient();
-  private final int port;
-  private final Path said;
-  private final Process process;
-
-  private KeycloakServer(int port, Process process, Path said) {
-    this.port = port;
-    this.process = process;
-    this.said = said;
-  }
 
   /** Starts Keycloak asynchronously in development mode; {@link #await} waits until it is ready. */
   static KeycloakServer begin(URI service, int mailPort) throws IOException {
@@ -69,8 +47,7 @@ final class KeycloakServer implements AutoCloseable {
                 Integer.toString(mailPort),
                 "SIGN_IN_MAIL_STARTTLS",
                 "false"));
-    return new KeycloakServer(
-        port, command.redirectErrorStream(true).redirectOutput(said.toFile()).start(), said);
+    return new KeycloakServer(port, Server.start(command, said));
   }
 
   /**
@@ -97,7 +74,7 @@ final class KeycloakServer implements AutoCloseable {
     Path hosts = host.write("opt/keycloak/hosts", names);
     Map<String, String> environment = new HashMap<>(environment(proxy.serviceUrl()));
     environment.merge("JAVA_OPTS_APPEND", " -Djdk.net.hosts.file=" + hosts, String::concat);
-    UnprivilegedHost.Server server =
+    Server server =
         host.start(
             "keycloak",
             environment,
@@ -113,7 +90,7 @@ final class KeycloakServer implements AutoCloseable {
                 "--http-port=" + proxy.keycloakPort(),
                 "--proxy-headers=xforwarded",
                 "--hostname=" + proxy.signInUrl()));
-    return new KeycloakServer(proxy.keycloakPort(), server.process(), server.log());
+    return new KeycloakServer(proxy.keycloakPort(), server);
   }
 
   private static Map<String, String> environment(URI service) {
@@ -130,14 +107,8 @@ final class KeycloakServer implements AutoCloseable {
         "KC_BOOTSTRAP_ADMIN_CLIENT_SECRET", ADMIN);
   }
 
-  KeycloakServer await() {
-    Awaitility.await("Keycloak, which logs to " + said)
-        .atMost(PATIENCE)
-        .pollInterval(Duration.ofMillis(500))
-        .until(() -> !process.isAlive() || isResponding());
-    if (!process.isAlive()) {
-      throw new IllegalStateException(output());
-    }
+  KeycloakServer await() throws IOException {
+    server.await(this::isResponding);
     // The tests sign in faster than an authenticator app changes its code.
     admin(
         "PUT",
@@ -169,21 +140,16 @@ final class KeycloakServer implements AutoCloseable {
 
   /** Returns a person's access token, from a public client that allows the password grant. */
   String personsToken(String client, String username, String password, String code) {
-    return form(
-            endpoint("token"),
-            Map.of(
-                "grant_type",
-                "password",
-                "client_id",
-                client,
-                "username",
-                username,
-                "password",
-                password,
-                "otp",
-                code))
-        .path("access_token")
-        .asText();
+    return grant(
+        endpoint("token"),
+        "password",
+        client,
+        "username",
+        username,
+        "password",
+        password,
+        "otp",
+        code);
   }
 
   String keys() {
@@ -197,12 +163,7 @@ final class KeycloakServer implements AutoCloseable {
 
   /** Returns an access token for an API client, using its client credentials. */
   String token(String client, String secret) {
-    return form(
-            endpoint("token"),
-            Map.of(
-                "grant_type", "client_credentials", "client_id", client, "client_secret", secret))
-        .path("access_token")
-        .asText();
+    return grant(endpoint("token"), "client_credentials", client, "client_secret", secret);
   }
 
   /** Calls Keycloak's admin REST API for the bundled realm. */
@@ -212,81 +173,42 @@ final class KeycloakServer implements AutoCloseable {
 
   /** Calls Keycloak's admin REST API for any realm. */
   JsonNode realms(String method, String path, String body) {
-    JsonNode token =
-        form(
-            "http://127.0.0.1:" + port + "/realms/master/protocol/openid-connect/token",
-            Map.of(
-                "grant_type",
-                "password",
-                "client_id",
-                "admin-cli",
-                "username",
-                ADMIN,
-                "password",
-                ADMIN));
+    String master = "http://127.0.0.1:" + port + "/realms/master/protocol/openid-connect/token";
+    String token = grant(master, "password", "admin-cli", "username", ADMIN, "password", ADMIN);
     return send(
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/admin/realms" + path))
-            .header("Authorization", "Bearer " + token.path("access_token").asText())
+            .header("Authorization", "Bearer " + token)
             .header("Content-Type", "application/json")
             .method(
-                method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
-            .build());
+                method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body)));
   }
 
-  private JsonNode form(String url, Map<String, String> fields) {
-    String body =
-        fields.entrySet().stream()
-            .map(f -> f.getKey() + "=" + URLEncoder.encode(f.getValue(), StandardCharsets.UTF_8))
-            .collect(Collectors.joining("&"));
-    return send(
-        HttpRequest.newBuilder(URI.create(url))
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(BodyPublishers.ofString(body))
-            .build());
+  private static String grant(String url, String type, String client, String... credentials) {
+    String fields =
+        "grant_type=" + type + "&client_id=" + client + "&" + Http.encode(List.of(credentials));
+    return send(Http.form(fields).uri(URI.create(url))).path("access_token").asText();
   }
 
-  private JsonNode send(HttpRequest request) {
-    try {
-      HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
-      if (answer.statusCode() >= 300) {
-        throw new IllegalStateException(
-            request.uri() + " " + answer.statusCode() + " " + answer.body());
-      }
-      return answer.body().isBlank() ? JSON.nullNode() : JSON.readTree(answer.body());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
+  private static JsonNode send(HttpRequest.Builder request) {
+    HttpResponse<String> answer = Http.send(request);
+    if (answer.statusCode() >= 300) {
+      throw new IllegalStateException(answer + " " + answer.body());
     }
+    return Http.json(answer.body());
   }
 
   private boolean isResponding() {
     try {
-      send(HttpRequest.newBuilder(URI.create(issuer())).build());
+      send(HttpRequest.newBuilder(URI.create(issuer())));
       return true;
-    } catch (UncheckedIOException | IllegalStateException notYet) {
+    } catch (IllegalStateException notYet) {
       return false;
-    }
-  }
-
-  private String output() {
-    try {
-      return Files.readString(said);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
   /** The script forwards the signal to the server that it started. */
   @Override
   public void close() {
-    process.destroy();
-    try {
-      process.onExit().orTimeout(1, TimeUnit.MINUTES).join();
-    } catch (CompletionException e) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
-    }
+    server.stop();
   }
 }

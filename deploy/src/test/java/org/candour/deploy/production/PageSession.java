@@ -3,23 +3,21 @@ package org.candour.deploy.production;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.candour.deploy.launch.Http;
 
 /**
  * A user signed in to the real service's pages by OpenID Connect. It keeps cookies itself, because
  * they are marked Secure and the tests reach the service without TLS.
  */
 final class PageSession {
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final Pattern FORM =
       Pattern.compile("(?s)<form method=\"post\" action=\"([^\"]+)\"[^>]*>.*?</form>");
   private static final Pattern HIDDEN =
@@ -44,7 +42,7 @@ final class PageSession {
     return session;
   }
 
-  HttpResponse<String> get(String path) throws IOException, InterruptedException {
+  HttpResponse<String> get(String path) {
     return send(HttpRequest.newBuilder(service.resolve(path)));
   }
 
@@ -53,8 +51,7 @@ final class PageSession {
    *
    * @param action the value of the button that is pressed
    */
-  HttpResponse<String> submit(String path, String formText, String action)
-      throws IOException, InterruptedException {
+  HttpResponse<String> submit(String path, String formText, String action) {
     var form =
         FORM.matcher(get(path).body())
             .results()
@@ -68,10 +65,7 @@ final class PageSession {
             .map(field -> field.group(1) + "=" + URLEncoder.encode(field.group(2), UTF_8))
             .collect(Collectors.joining("&"));
     HttpResponse<String> response =
-        send(
-            HttpRequest.newBuilder(service.resolve(form.group(1)))
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(HttpRequest.BodyPublishers.ofString(fields + "&do=" + action)));
+        send(Http.form(fields + "&do=" + action).uri(service.resolve(form.group(1))));
     if (response.statusCode() != 303) {
       return response;
     }
@@ -84,13 +78,11 @@ final class PageSession {
     return response.headers().firstValue("Location").orElseThrow();
   }
 
-  private HttpResponse<String> send(HttpRequest.Builder request)
-      throws IOException, InterruptedException {
+  private HttpResponse<String> send(HttpRequest.Builder request) {
     if (!cookies.isEmpty()) {
       request.header("Cookie", String.join("; ", cookies.values()));
     }
-    HttpResponse<String> response =
-        HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> response = Http.send(request);
     for (String header : response.headers().allValues("Set-Cookie")) {
       String cookie = header.substring(0, header.indexOf(';'));
       String name = cookie.substring(0, cookie.indexOf('='));

@@ -7,12 +7,9 @@ import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.CommandRun;
-import org.candour.deploy.launch.ProcessScopedResource;
 import org.candour.deploy.launch.RunningService;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * The service in a production-like setup: an existing database server, an external token issuer,
@@ -38,18 +35,10 @@ final class ProductionLikeService implements AutoCloseable {
   private final int port = RunningService.freePort();
   private RunningService running;
 
-  private ProductionLikeService(ExternalDatabaseFixture database, FakeTokenIssuer issuer) {
-    this.database = database;
-    this.issuer = issuer;
+  ProductionLikeService() throws Exception {
+    this.database = ExternalDatabaseFixture.start();
+    this.issuer = FakeTokenIssuer.start();
     this.running = RunningService.start(home, port, settings());
-  }
-
-  private static ProductionLikeService start() {
-    try {
-      return new ProductionLikeService(ExternalDatabaseFixture.start(), FakeTokenIssuer.start());
-    } catch (Exception e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   /** Returns all its settings. */
@@ -82,6 +71,11 @@ final class ProductionLikeService implements AutoCloseable {
     return running.baseUrl().resolve("/api");
   }
 
+  /** Returns an API client with this token, signed by the issuer. */
+  TestApiClient client(TestJwtBuilder token) throws GeneralSecurityException {
+    return TestApiClient.of(api(), token.signedBy(issuer.key()));
+  }
+
   String log() {
     return running.log();
   }
@@ -106,21 +100,5 @@ final class ProductionLikeService implements AutoCloseable {
     running.close();
     issuer.close();
     database.close();
-  }
-
-  /** Injects the service into the tests that request it. */
-  static final class Resolver implements ParameterResolver {
-    private static final ProcessScopedResource<ProductionLikeService> SHARED =
-        new ProcessScopedResource<>(ProductionLikeService::start);
-
-    @Override
-    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-      return parameter.getParameter().getType() == ProductionLikeService.class;
-    }
-
-    @Override
-    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-      return SHARED.get();
-    }
   }
 }

@@ -97,19 +97,7 @@ record RealPartsUser(BrowserUser user) {
 
   /** Returns the URL of the new case. */
   String refers(String child) {
-    return user.refers(
-        "case-referral",
-        "education-service",
-        today(),
-        Map.of(
-            "child-name",
-            child,
-            "born",
-            today().minusYears(9).toString(),
-            "scr-likely",
-            "no",
-            "case-kind",
-            "near-miss"));
+    return user.refersNearMiss(child, today().minusYears(9), today());
   }
 
   void uploads(String aCase, String name, byte[] content) {

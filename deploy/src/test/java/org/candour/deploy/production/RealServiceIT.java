@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -23,32 +22,22 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.candour.application.common.crypto.Secret;
 import org.candour.deploy.api.TestApiClient;
+import org.candour.deploy.launch.Http;
 import org.candour.deploy.launch.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("With an external database server and token issuer")
-@ExtendWith(ProductionLikeService.Resolver.class)
 @Tag("long")
-class RealServiceIT {
-  private static final String OURS = "/partnerships/" + ProductionLikeService.PARTNERSHIP;
+class RealServiceIT extends AbstractProductionLikeTest {
 
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
-
-  private final ProductionLikeService service;
   private final TestApiClient operator;
 
-  RealServiceIT(ProductionLikeService service) throws GeneralSecurityException {
-    this.service = service;
-    this.operator = with(service.operatorsToken());
-  }
-
-  private TestApiClient with(String token) {
-    return TestApiClient.of(service.api(), token);
+  RealServiceIT() throws GeneralSecurityException {
+    this.operator = TestApiClient.of(service.api(), service.operatorsToken());
   }
 
   // --- authentication ---
@@ -57,27 +46,15 @@ class RealServiceIT {
   void the_first_operator_sees_the_partnership_that_was_opened() {
     JsonNode all = operator.get("/partnerships", "Partnerships").body().path("partnerships");
     assertEquals(1, all.size());
-    assertEquals(ProductionLikeService.PARTNERSHIP, all.at("/0/partnership").asText());
-    JsonNode desk = operator.get(OURS, "Desk").body();
+    assertEquals(PARTNERSHIP, all.at("/0/partnership").asText());
+    JsonNode desk = operator.get(API, "Desk").body();
     assertEquals(ProductionLikeService.OPERATOR_NAME, desk.path("name").asText());
     assertTrue(desk.path("runs").asBoolean(), "an operator holds a post of the business unit");
   }
 
   @Test
-  void an_authenticated_user_in_no_partnership_has_no_role() throws Exception {
-    TestApiClient stranger = with(service.issuer().token("somebody-else"));
-    assertEquals(
-        0, stranger.get("/partnerships", "Partnerships").body().path("partnerships").size());
-    stranger.get(OURS).expectStatus(404);
-  }
-
-  @Test
   void over_https_it_sends_hsts_and_secure_cookies() throws Exception {
-    HttpResponse<String> page =
-        HttpClient.newHttpClient()
-            .send(
-                HttpRequest.newBuilder(service.api().resolve("/sign-in")).build(),
-                HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> page = Http.get(service.api().resolve("/sign-in"));
     assertEquals(
         List.of("max-age=31536000; includeSubDomains"),
         page.headers().allValues("Strict-Transport-Security"));
@@ -100,14 +77,9 @@ class RealServiceIT {
   }
 
   /** Posts without the CSRF token, so that the sign-in is always refused. */
-  private int signsIn(String forwarded) throws Exception {
-    return HTTP.send(
-            HttpRequest.newBuilder(service.api().resolve("/sign-in"))
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .header("X-Forwarded-For", forwarded)
-                .POST(HttpRequest.BodyPublishers.ofString("person=x"))
-                .build(),
-            HttpResponse.BodyHandlers.discarding())
+  private int signsIn(String forwarded) {
+    return Http.postForm(
+            service.api().resolve("/sign-in"), "person=x", "X-Forwarded-For", forwarded)
         .statusCode();
   }
 
@@ -135,43 +107,32 @@ class RealServiceIT {
   @Test
   void while_the_database_hangs_a_form_waits_on_the_page_and_users_stay_signed_in()
       throws Exception {
-    HttpRequest form =
-        HttpRequest.newBuilder(
-                service
-                    .api()
-                    .resolve(
-                        "/p/" + ProductionLikeService.PARTNERSHIP + "/people/retention?who=ann"))
+    String path = PAGES + "/people/retention?who=ann";
+    HttpRequest.Builder form =
+        Http.form("reason=An+hour+of+writing")
+            .uri(service.api().resolve(path))
             .header("Cookie", "__Host-candour=" + Secret.generate().value())
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .timeout(Duration.ofSeconds(15))
-            .POST(HttpRequest.BodyPublishers.ofString("reason=An+hour+of+writing"))
-            .build();
+            .timeout(Duration.ofSeconds(15));
     try (Connection owner = service.database().asOwner();
         Statement hanging = owner.createStatement()) {
       hanging.execute("lock tables sign_in_session write");
-      HttpResponse<String> page = HTTP.send(form, HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> page = Http.send(form);
       assertEquals(503, page.statusCode(), page.body());
       assertEquals("5", page.headers().firstValue("Retry-After").orElse(""));
       assertTrue(page.body().contains("name=\"reason\" value=\"An hour of writing\""), page.body());
       assertTrue(page.body().contains("Send it again"), page.body());
     }
-    assertEquals(303, HTTP.send(form, HttpResponse.BodyHandlers.discarding()).statusCode());
+    assertEquals(303, Http.send(form).statusCode());
   }
 
   private HttpResponse<String> asked(String path) throws Exception {
-    return HTTP.send(
-        HttpRequest.newBuilder(service.api().resolve(path))
-            .header("Authorization", "Bearer " + service.operatorsToken())
-            .build(),
-        HttpResponse.BodyHandlers.ofString());
+    return Http.get(
+        service.api().resolve(path), "Authorization", "Bearer " + service.operatorsToken());
   }
 
   @Test
   void there_are_no_demo_users() throws Exception {
-    URI people = service.api().resolve("/sign-in/people");
-    HttpResponse<String> answer =
-        HttpClient.newHttpClient()
-            .send(HttpRequest.newBuilder(people).build(), HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> answer = Http.get(service.api().resolve("/sign-in/people"));
     assertFalse(answer.statusCode() == 200 && !answer.body().isBlank(), answer.body());
     assertEquals(
         Set.of(
@@ -194,7 +155,7 @@ class RealServiceIT {
     Set<Integer> meanwhile = answersUntil(CompletableFuture.runAsync(service::restart));
     assertEquals(before, service.database().contents());
     assertEquals(rights, grants());
-    operator.get(OURS, "Desk");
+    operator.get(API, "Desk");
     meanwhile.remove(200);
     assertEquals(Set.of(503), meanwhile, "a proxy passes any other answer on to people");
   }

@@ -5,13 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.sun.net.httpserver.HttpServer;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -24,13 +20,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.candour.deploy.launch.Http;
 import org.candour.deploy.launch.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,24 +37,19 @@ import org.junit.jupiter.params.provider.ValueSource;
  * keys, other users' tokens or a key server of their own that a token points to.
  */
 @DisplayName("A token")
-@ExtendWith(ProductionLikeService.Resolver.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
-class TokenAttacksIT {
+class TokenAttacksIT extends AbstractProductionLikeTest {
   /** The nesting depth, at two characters per level, that fits in an 8 KB request header. */
   private static final int DEEP = 1_800;
 
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NEVER).build();
   private static final int HOUR = 3_600;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final ProductionLikeService service;
   private final FakeTokenIssuer issuer;
   private final JwtSigningKey forged;
 
-  TokenAttacksIT(ProductionLikeService service) throws GeneralSecurityException {
-    this.service = service;
+  TokenAttacksIT() throws GeneralSecurityException {
     this.issuer = service.issuer();
     this.forged = JwtSigningKey.rsa(issuer.key().id());
   }
@@ -68,19 +59,7 @@ class TokenAttacksIT {
   }
 
   private HttpResponse<String> sent(String path, String header, String value) {
-    try {
-      return HTTP.send(
-          HttpRequest.newBuilder(service.api().resolve(path))
-              .header(header, value)
-              .timeout(Duration.ofMinutes(1))
-              .build(),
-          BodyHandlers.ofString());
-    } catch (IOException e) {
-      throw new java.io.UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
+    return Http.get(service.api().resolve(path), header, value);
   }
 
   private HttpResponse<String> bearing(String token, String path) {
@@ -88,7 +67,7 @@ class TokenAttacksIT {
   }
 
   private int status(String token) {
-    return bearing(token, "/partnerships/" + ProductionLikeService.PARTNERSHIP).statusCode();
+    return bearing(token, API).statusCode();
   }
 
   @Test
@@ -106,13 +85,11 @@ class TokenAttacksIT {
   void that_is_invalid_gives_no_access_to_the_api_or_the_pages(String what, Callable<String> token)
       throws Exception {
     String sent = token.call();
-    HttpResponse<String> answer =
-        bearing(sent, "/partnerships/" + ProductionLikeService.PARTNERSHIP);
+    HttpResponse<String> answer = bearing(sent, API);
     assertEquals(401, answer.statusCode(), answer::body);
     assertTrue(
         answer.headers().firstValue("WWW-Authenticate").orElse("").contains("invalid_token"));
-    HttpResponse<String> page =
-        sent("/p/" + ProductionLikeService.PARTNERSHIP + "/work", "Cookie", "candour=" + sent);
+    HttpResponse<String> page = sent(PAGES + "/work", "Cookie", "candour=" + sent);
     assertEquals(303, page.statusCode(), page::body);
     assertTrue(page.headers().firstValue("Location").orElse("").contains("/sign-in"));
   }
@@ -293,14 +270,13 @@ class TokenAttacksIT {
     void gives_nothing_any_more_once_the_appointment_has_ended() throws Exception {
       String token = issuer.token(ProductionLikeService.LEAVER);
       assertEquals(200, status(token));
-      new OtherNodeAppointments(
-              service.database(), ProductionLikeService.PARTNERSHIP, ProductionLikeService.OPERATOR)
+      new OtherNodeAppointments(service.database(), PARTNERSHIP, ProductionLikeService.OPERATOR)
           .end(ProductionLikeService.LEAVER);
       assertEquals(404, status(token), "the token holds, but nothing is held");
       HttpResponse<String> all = bearing(token, "/partnerships");
       assertEquals(200, all.statusCode());
       assertEquals("{\"partnerships\":[]}", all.body());
-      String page = "/p/" + ProductionLikeService.PARTNERSHIP + "/work";
+      String page = PAGES + "/work";
       assertEquals(
           303, sent(page, "Cookie", "candour=" + token).statusCode(), "pages take no token at all");
     }
@@ -322,10 +298,8 @@ class TokenAttacksIT {
       String token =
           issuer
               .draft("somebody-else")
-              .withClaim(
-                  "groups",
-                  List.of("administrators", ProductionLikeService.PARTNERSHIP, "business-unit"))
-              .withClaim("partnership", ProductionLikeService.PARTNERSHIP)
+              .withClaim("groups", List.of("administrators", PARTNERSHIP, "business-unit"))
+              .withClaim("partnership", PARTNERSHIP)
               .signedBy(issuer.key());
       assertEquals(404, status(token));
     }

@@ -43,6 +43,11 @@ final class UnprivilegedHost implements AutoCloseable {
 
   /** A process that runs until it is stopped. */
   record Server(Process process, Path log) {
+    static Server start(ProcessBuilder command, Path log) throws IOException {
+      return new Server(
+          command.redirectErrorStream(true).redirectOutput(log.toFile()).start(), log);
+    }
+
     /** Waits for the condition, and fails with the server's output if it exits first. */
     Server await(Callable<Boolean> ready) throws IOException {
       Awaitility.await("the server that logs to " + log)
@@ -149,10 +154,7 @@ final class UnprivilegedHost implements AutoCloseable {
   /** Starts a server, which runs until it is stopped or this host is closed. */
   Server start(String name, Map<String, String> environment, List<String> words)
       throws IOException {
-    Path log = logs.resolve(name + ".txt");
-    Process process =
-        command(environment, words).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    servers.push(new Server(process, log));
+    servers.push(Server.start(command(environment, words), logs.resolve(name + ".txt")));
     return servers.element();
   }
 

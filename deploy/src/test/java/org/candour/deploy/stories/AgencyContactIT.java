@@ -24,7 +24,7 @@ class AgencyContactIT extends AbstractUserStory {
     BrowserUser grace = signsIn("Grace Adeyemi").untracked();
     sendWaitingMail();
     String aCase = StorySetup.rapidReview(grace, "Child Juniper");
-    StoryUser tom = openBrowser(ServiceWithMail.PARTNERSHIP);
+    StoryUser tom = openBrowser(MK);
     followsTheMail(tom, aCase);
     savesADraft(tom);
     comesBack(tom, aCase);

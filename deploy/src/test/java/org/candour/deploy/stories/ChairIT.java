@@ -61,7 +61,7 @@ class ChairIT extends AbstractUserStory {
     david.follows("All tasks");
     david.follows("Settle the disagreement");
     david.reads("Each member responds here");
-    david.chooses("nfa");
+    david.answers("option", "nfa");
     answersTheQuestions(david);
     david.presses("Record");
     david.readsNothingOf("There is a problem");

@@ -24,7 +24,7 @@ class PanelMemberIT extends AbstractUserStory {
     String aCase = StorySetup.rapidReview(grace, "Child Whitebeam");
     signsIn("Tom Ferris").untracked().answersForAgency(aCase, "agency-information", "return");
     String meeting = grace.schedulesMeeting(aCase, "recommendation", TODAY.plusDays(1), "10:00");
-    StoryUser susan = openBrowser(ServiceWithMail.PARTNERSHIP);
+    StoryUser susan = openBrowser(MK);
     VEvent invited = isInvited(susan, meeting);
     sendsApologies(susan);
     packed(grace, meeting);

@@ -10,7 +10,6 @@ import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.LocalDate;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.candour.deploy.browser.AccessibilityChecker;
@@ -130,17 +129,8 @@ final class StoryUser {
     visitor.answer(field, value);
   }
 
-  void answers(Map<String, String> fields) {
-    fields.forEach(this::answers);
-  }
-
   void day(String field, LocalDate day) {
     visitor.date(field, day);
-  }
-
-  /** Chooses one of a step's outcomes. */
-  void chooses(String option) {
-    answers("option", option);
   }
 
   void uploads(String field, FilePayload... files) {
