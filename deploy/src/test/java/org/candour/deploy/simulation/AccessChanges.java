@@ -75,9 +75,7 @@ record AccessChanges(Scene at) {
   private boolean grantAccessForToday(PersonId person) {
     World world = at.world();
     TenantUser user = world.cast().user(person);
-    Attempts.submit(
-        options ->
-            world.casework().access().requestAccess(user, at.reference(), Answers.TEXT, options));
+    Attempts.submit(world.casework().access()::requestAccess, user, at.reference(), Answers.TEXT);
     execute(at.manager(), new AccessCommand.GiveAccess(person, world.clock().today()));
     world.openCase(user, at.reference());
     at.passMidnight("the end of " + person + "'s access");
@@ -88,13 +86,7 @@ record AccessChanges(Scene at) {
     return at.withAny(
         at.state().assessment().reviews().stream().flatMap(AccessChanges::restrictions),
         restrict ->
-            at.submit(
-                restrict,
-                options ->
-                    at.world()
-                        .casework()
-                        .returnChanges()
-                        .execute(at.manager(), at.reference(), restrict, options)));
+            at.submit(at.world().casework().returnChanges()::execute, at.manager(), restrict));
   }
 
   private static Stream<ReturnChangeCommand> restrictions(ReviewStatus review) {
@@ -166,9 +158,7 @@ record AccessChanges(Scene at) {
   }
 
   private boolean execute(TenantUser by, AccessCommand command) {
-    return at.submit(
-        command,
-        options -> at.world().casework().access().execute(by, at.reference(), command, options));
+    return at.submit(at.world().casework().access()::execute, by, command);
   }
 
   private boolean hasAccess(PersonId person) {

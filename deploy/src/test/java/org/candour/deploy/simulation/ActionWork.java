@@ -3,10 +3,10 @@ package org.candour.deploy.simulation;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.ActionCommand;
-import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
@@ -25,15 +25,7 @@ record ActionWork(Visit visit) {
     }
     if (!visit.view().caller().inBusinessUnit()) {
       // Only the business unit records a plan, so the task's owner asks it to.
-      new ActionWork(
-              new Visit(
-                      visit.world(),
-                      visit.plot(),
-                      visit.world().cast().manager(),
-                      visit.view(),
-                      visit.task())
-                  .reloaded())
-          .plan(option);
+      new ActionWork(visit.by(visit.world().manager())).plan(option);
       return;
     }
     String review = visit.task().review();
@@ -41,14 +33,7 @@ record ActionWork(Visit visit) {
     if (plan.recommendations().isEmpty() && PlanRequirements.agrees(step, option)) {
       plan =
           visit
-              .execute(
-                  new ActionCommand.AgreeActions(
-                      review,
-                      Optional.empty(),
-                      Optional.empty(),
-                      Optional.of(Answers.TEXT),
-                      List.of(),
-                      Optional.of(Answers.TEXT)))
+              .execute(recommend(review, Answers.TEXT, List.of()))
               .assessment()
               .plan()
               .ofReview(review);
@@ -109,12 +94,15 @@ record ActionWork(Visit visit) {
             .action(visit.reference(), action.action())
             .checked(visit.today(), result);
       } else if (!checks && action.state().isOpen() && action.acceptedAt().isEmpty()) {
-        report(
-            visit.world(),
-            visit.view().caller().inBusinessUnit() ? visit.user() : ownerOf(visit.world(), action),
-            visit.reference(),
-            action,
-            ActionPlanEvent.ActionReported.Progress.COMMITTED);
+        visit
+            .world()
+            .report(
+                visit.view().caller().inBusinessUnit()
+                    ? visit.user()
+                    : ownerOf(visit.world(), action),
+                visit.reference(),
+                action.action(),
+                Progress.COMMITTED);
       }
     }
     return checks ? "impact checked" : "accepted";
@@ -134,50 +122,31 @@ record ActionWork(Visit visit) {
       World world, Plot plot, TenantUser user, String reference, ActionStatus action) {
     TalliedAction tallied = world.tally().action(reference, action.action());
     if (action.state().isOpen()) {
-      ActionPlanEvent.ActionReported.Progress progress =
-          world.dice().oneIn(6)
-              ? ActionPlanEvent.ActionReported.Progress.CANNOT
-              : ActionPlanEvent.ActionReported.Progress.DONE;
-      report(world, user, reference, action, progress);
+      Progress progress = world.dice().oneIn(6) ? Progress.CANNOT : Progress.DONE;
+      world.report(user, reference, action.action(), progress);
       tallied.reported =
-          progress == ActionPlanEvent.ActionReported.Progress.DONE
-              ? TalliedAction.State.DONE
-              : TalliedAction.State.DROPPED;
+          progress == Progress.DONE ? TalliedAction.State.DONE : TalliedAction.State.DROPPED;
       return progress.name();
     }
     boolean accepts = !plot.setback();
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .cases()
-                .execute(
-                    user,
-                    reference,
-                    new ActionCommand.AnswerAction(
-                        action.action(), accepts, Optional.of(Answers.TEXT)),
-                    options));
+    world.execute(
+        user,
+        reference,
+        new ActionCommand.AnswerAction(action.action(), accepts, Optional.of(Answers.TEXT)));
     if (accepts) {
       tallied.became(tallied.reported, world.clock().today());
     }
     return accepts ? "accepted" : "sent back";
   }
 
-  private static void report(
-      World world,
-      TenantUser user,
-      String reference,
-      ActionStatus action,
-      ActionPlanEvent.ActionReported.Progress progress) {
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .actions()
-                .report(
-                    user,
-                    reference,
-                    new ActionReportCommand.ReportAction(action.action(), progress, Answers.TEXT),
-                    options));
+  static ActionCommand recommend(
+      String review, String wording, List<ActionCommand.AgreeActions.Agreed> actions) {
+    return new ActionCommand.AgreeActions(
+        review,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(wording),
+        actions,
+        Optional.of(Answers.TEXT));
   }
 }

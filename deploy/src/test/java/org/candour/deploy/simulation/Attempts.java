@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
@@ -24,6 +25,15 @@ final class Attempts {
     Refusal(String message) {
       super(message);
     }
+  }
+
+  /** A service's method that applies a command to a case. */
+  interface OnCase<C, T> {
+    Outcome<T> apply(TenantUser user, String reference, C command, CommandOptions options);
+  }
+
+  static <C, T> T submit(OnCase<C, T> service, TenantUser user, String reference, C command) {
+    return submit(options -> service.apply(user, reference, command, options));
   }
 
   /** Returns the result. If a rule gives way to a reason, the person gives one. */

@@ -57,10 +57,7 @@ record BusinessWork(World world) {
     answers.put(MatterType.TITLE, new Value.Text(type.name()));
     return Attempts.submit(
             options ->
-                world
-                    .casework()
-                    .matters()
-                    .open(world.cast().manager(), type.id(), answers, options))
+                world.casework().matters().open(world.manager(), type.id(), answers, options))
         .reference();
   }
 
@@ -113,11 +110,7 @@ record BusinessWork(World world) {
 
   private List<SurveyLinkIssuer.Issued> execute(String reference, LearningCommand command) {
     return Attempts.submit(
-            options ->
-                world
-                    .casework()
-                    .learning()
-                    .execute(world.cast().manager(), reference, command, options))
+            world.casework().learning()::execute, world.manager(), reference, command)
         .links();
   }
 

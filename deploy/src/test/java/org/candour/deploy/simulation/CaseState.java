@@ -22,28 +22,17 @@ import org.candour.engine.tasks.Task;
 record CaseState(String reference, CaseFile file, Assessment assessment, List<Task> tasks) {
 
   static CaseState read(World world, String reference) {
-    return world
-        .services()
-        .queries()
-        .read(
-            world.cast().manager(),
-            request -> {
-              RequestContext.OpenedCase opened = request.open(reference).orElseThrow();
-              return new CaseState(
-                  reference,
-                  opened.caseFile(),
-                  opened.assessment(),
-                  request
-                      .data()
-                      .cases()
-                      .load(opened.row(), request.now())
-                      .derived()
-                      .tasks()
-                      .stream()
-                      .map(task -> world.dice().isThorough() ? unqueued(task) : task)
-                      .toList());
-            })
-        .orElseThrow();
+    return world.read(
+        request -> {
+          RequestContext.OpenedCase opened = request.open(reference).orElseThrow();
+          return new CaseState(
+              reference,
+              opened.caseFile(),
+              opened.assessment(),
+              request.data().cases().load(opened.row(), request.now()).derived().tasks().stream()
+                  .map(task -> world.dice().isThorough() ? unqueued(task) : task)
+                  .toList());
+        });
   }
 
   private static Task unqueued(Task task) {

@@ -77,12 +77,6 @@ record CommissionWork(Visit visit) {
   }
 
   private void execute(EntryBasis basis, CommissionCommand command) {
-    Attempts.submit(
-        basis,
-        options ->
-            visit
-                .casework()
-                .commissions()
-                .execute(visit.user(), visit.reference(), command, options));
+    visit.submit(basis, visit.casework().commissions()::execute, command);
   }
 }

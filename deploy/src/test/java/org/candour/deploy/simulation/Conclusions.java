@@ -173,7 +173,7 @@ final class Conclusions implements Observer {
 
   /** Notes the typed words in everything that the manager, a member and two agencies can read. */
   private void addReadings(CaseState state, List<PersonId> readers, List<String> lines) {
-    TenantUser manager = world.cast().manager();
+    TenantUser manager = world.manager();
     CaseView view = world.openCase(manager, state.reference());
     for (ReviewStatus review : view.assessment().reviews()) {
       world

@@ -3,7 +3,6 @@ package org.candour.deploy.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,13 +12,11 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.reviews.reports.Contributions;
 import org.candour.application.reviews.reports.ReviewRecord;
 import org.candour.application.work.home.HomeView;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.engine.access.ReportSigners;
@@ -126,22 +123,11 @@ class DecisionWithoutMeetingTest {
   }
 
   private Simulation refer(String policy) {
-    Services services = Policy.services(installation);
     String yaml =
         policy
             .replace("WAY", "majority of those voting")
             .replace("northshire", "northshire-" + ++partnerships);
-    ByteString text = ByteString.of(yaml.getBytes(StandardCharsets.UTF_8));
-    Framework framework = InstallationFixture.TEXTS.framework(text);
-    installation
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              TenantProvisioner.open(
-                  tx, framework.partnership(), framework, text, services.clock().instant());
-              return true;
-            });
-    world = World.of(services, framework, 1);
+    world = World.open(installation, ByteString.utf8(yaml), 1);
     Simulation simulation = new Simulation(world, new TaskChecks(world));
     reference = simulation.refer(world.reviewTypes().get(0), Plot.Depth.DEEP);
     return simulation;
@@ -155,10 +141,6 @@ class DecisionWithoutMeetingTest {
         .orElseThrow();
   }
 
-  private void execute(TenantUser user, CaseCommand command) {
-    Attempts.submit(options -> world.casework().cases().execute(user, reference, command, options));
-  }
-
   private static CaseCommand response(String step, DecisionEvent.Agreed.Act act, String outcome) {
     return new DecisionCommand.Agree(
         REVIEW, step, act, outcome, Optional.empty(), Optional.empty(), Map.of());
@@ -167,12 +149,13 @@ class DecisionWithoutMeetingTest {
   private void respond(String option, String... seats) {
     for (String seat : seats) {
       world.openCase(member(seat), reference);
-      execute(member(seat), response("screen", DecisionEvent.Agreed.Act.DECIDE, option));
+      world.execute(
+          member(seat), reference, response("screen", DecisionEvent.Agreed.Act.DECIDE, option));
     }
   }
 
   private CaseView view() {
-    return world.openCase(world.cast().manager(), reference);
+    return world.openCase(world.manager(), reference);
   }
 
   private StepStatus step(String id) {
@@ -190,8 +173,10 @@ class DecisionWithoutMeetingTest {
     assertThat(tasks()).containsExactly(Task.Kind.APPROVE, Task.Kind.APPROVE);
     assertThatThrownBy(
             () ->
-                execute(
-                    member("care"), new DecisionCommand.Decide(REVIEW, "screen", "ask", Map.of())))
+                world.execute(
+                    member("care"),
+                    reference,
+                    new DecisionCommand.Decide(REVIEW, "screen", "ask", Map.of())))
         .hasMessageContaining("not enough members");
     respond("ask", "officer", "nurse");
     assertThat(tasks()).containsExactly(Task.Kind.REQUEST_RETURNS);
@@ -235,19 +220,17 @@ class DecisionWithoutMeetingTest {
     refer(FRAMEWORK);
     assertThatThrownBy(
             () ->
-                execute(member("care"), response("screen", DecisionEvent.Agreed.Act.DECIDE, "ask")))
+                world.execute(
+                    member("care"),
+                    reference,
+                    response("screen", DecisionEvent.Agreed.Act.DECIDE, "ask")))
         .hasMessageContaining("eclar");
     respond("ask", "care");
     Attempts.submit(
-        options ->
-            world
-                .casework()
-                .access()
-                .execute(
-                    world.cast().manager(),
-                    reference,
-                    new AccessCommand.DeclareConflict(member("care").person(), "A neighbour."),
-                    options));
+        world.casework().access()::execute,
+        world.manager(),
+        reference,
+        new AccessCommand.DeclareConflict(member("care").person(), "A neighbour."));
     respond("ask", "officer", "nurse");
     assertThat(tasks()).containsExactly(Task.Kind.BOOK);
   }
@@ -268,8 +251,9 @@ class DecisionWithoutMeetingTest {
   void starts_again_when_its_decision_is_withdrawn() {
     refer(FRAMEWORK);
     respond("ask", "care", "officer", "nurse");
-    execute(
-        world.cast().manager(),
+    world.execute(
+        world.manager(),
+        reference,
         new CorrectionCommand.Correct(
             step("screen").sequence().orElseThrow(),
             CorrectionEvent.Corrected.WITHDRAWN,

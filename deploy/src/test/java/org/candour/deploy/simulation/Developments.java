@@ -101,13 +101,7 @@ record Developments(Scene at) {
         .anyMatch(
             owner -> {
               world.openCase(owner, at.reference());
-              return at.submit(
-                  ask,
-                  options ->
-                      world
-                          .casework()
-                          .returnChanges()
-                          .execute(owner, at.reference(), ask, options));
+              return at.submit(world.casework().returnChanges()::execute, owner, ask);
             });
   }
 

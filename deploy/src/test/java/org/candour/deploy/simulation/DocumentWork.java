@@ -1,15 +1,9 @@
 package org.candour.deploy.simulation;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Optional;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
-import org.candour.application.cases.files.IncomingFile;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommentCommand;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.domain.form.PathwayQuestion;
@@ -69,22 +63,8 @@ record DocumentWork(Visit visit) {
             Optional.of(new ReviewStepKey(visit.task().review(), step)),
             agency,
             document);
-    byte[] content =
-        (Answers.TEXT + " " + visit.dice().between(0, 999)).getBytes(StandardCharsets.UTF_8);
-    try {
-      return Attempts.result(
-          visit
-              .world()
-              .services()
-              .attachments()
-              .attach(
-                  visit.user(),
-                  target,
-                  new IncomingFile("paper.txt", new ByteArrayInputStream(content)),
-                  CommandOptions.now()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String text = Answers.TEXT + " " + visit.dice().between(0, 999);
+    return Attempts.result(visit.world().attach(visit.user(), target, "paper.txt", text));
   }
 
   private void circulate(ReviewDocument document) {
@@ -148,11 +128,6 @@ record DocumentWork(Visit visit) {
   }
 
   private void execute(CommentCommand command) {
-    Attempts.submit(
-        options ->
-            visit
-                .casework()
-                .documents()
-                .execute(visit.user(), visit.reference(), command, options));
+    visit.submit(visit.casework().documents()::execute, command);
   }
 }

@@ -51,10 +51,7 @@ record EarlierWork(World world, Plot plot, ReferralCommand.Refer referral, Local
   String add(List<PastStep> done, Optional<String> continues) {
     return Attempts.submit(
             options ->
-                world
-                    .casework()
-                    .underWay()
-                    .add(world.cast().manager(), command(done, continues), options))
+                world.casework().underWay().add(world.manager(), command(done, continues), options))
         .reference();
   }
 
@@ -63,7 +60,7 @@ record EarlierWork(World world, Plot plot, ReferralCommand.Refer referral, Local
         world
             .casework()
             .underWay()
-            .preview(world.cast().manager(), command(done, Optional.empty()))
+            .preview(world.manager(), command(done, Optional.empty()))
             .orElseThrow();
     return soFar.outline().steps().stream()
         .filter(

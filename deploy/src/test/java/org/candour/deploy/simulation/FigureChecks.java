@@ -50,7 +50,7 @@ final class FigureChecks {
     for (ReportPeriod year : years) {
       Reading reading = reading(all.get(turn++ % all.size()), year);
       new BoardChecks(world, reading).downloads();
-      TenantUser manager = world.cast().manager();
+      TenantUser manager = world.manager();
       new ReviewLogChecks(reading(manager, year).in("Review log"))
           .check(
               new BoardOverviewService(world.services().queries())
@@ -60,22 +60,17 @@ final class FigureChecks {
     }
     for (ReportPeriod quarter : periods(ReportPeriod.QUARTER, since)) {
       reports.read(reading(all.get(turn++ % all.size()), quarter));
-      new BoardChecks(world, reading(world.cast().manager(), quarter)).highlightReports();
+      new BoardChecks(world, reading(world.manager(), quarter)).highlightReports();
     }
   }
 
   /** Checks Overview, and what every place counts with, back to the earliest import. */
   void checkCounting() {
     followCalendar();
-    TenantUser manager = world.cast().manager();
+    TenantUser manager = world.manager();
     new BoardChecks(world, reading(manager, ReportPeriod.yearTo(world.clock().today())))
         .lastTwelveMonths();
-    ReviewSummaries summaries =
-        world
-            .services()
-            .queries()
-            .read(manager, request -> new ReviewSummaryQuery(request).read())
-            .orElseThrow();
+    ReviewSummaries summaries = world.read(request -> new ReviewSummaryQuery(request).read());
     for (int months : List.of(ReportPeriod.QUARTER, ReportPeriod.YEAR)) {
       for (ReportPeriod period : periods(months, since.minusYears(1))) {
         Figures figures = Figures.of(world.framework(), summaries, period);
@@ -92,8 +87,7 @@ final class FigureChecks {
   void sendReports() {
     followCalendar();
     for (int months : List.of(ReportPeriod.YEAR, ReportPeriod.QUARTER)) {
-      reports.send(
-          reading(world.cast().manager(), periods(months, since).get(1)), readers.scrutineer());
+      reports.send(reading(world.manager(), periods(months, since).get(1)), readers.scrutineer());
     }
   }
 

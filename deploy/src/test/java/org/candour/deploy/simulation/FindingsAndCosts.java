@@ -24,12 +24,7 @@ record FindingsAndCosts(World world, String reference) {
     LearningCommand finding =
         new LearningCommand.RecordFinding(
             REVIEW, Answers.TEXT + " " + today, themes, false, false, false, List.of(), false);
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .learning()
-                .execute(world.cast().manager(), reference, finding, options));
+    Attempts.submit(world.casework().learning()::execute, world.manager(), reference, finding);
     TalliedReview tallied = world.tally().review(reference);
     Themes.DEFAULT
         .names(themes)
@@ -53,14 +48,7 @@ record FindingsAndCosts(World world, String reference) {
 
   private void decline() {
     Scene scene = Scene.of(world, reference);
-    scene.execute(
-        new ActionCommand.AgreeActions(
-            REVIEW,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of("Write another procedure."),
-            List.of(),
-            Optional.of(Answers.TEXT)));
+    scene.execute(ActionWork.recommend(REVIEW, "Write another procedure.", List.of()));
     List<ActionPlan.Recommendation> made =
         CaseState.read(world, reference).assessment().plan().recommendations();
     scene.execute(
@@ -75,11 +63,6 @@ record FindingsAndCosts(World world, String reference) {
     CommissionCommand command =
         new CommissionCommand.RecordCost(
             REVIEW, kind, pence, Optional.empty(), Optional.of(Answers.TEXT));
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .commissions()
-                .execute(world.cast().manager(), reference, command, options));
+    Attempts.submit(world.casework().commissions()::execute, world.manager(), reference, command);
   }
 }

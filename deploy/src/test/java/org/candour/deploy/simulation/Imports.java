@@ -12,9 +12,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.command.ActionCommand;
-import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.HistoryCommand;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.store.history.PastItem;
@@ -29,6 +27,7 @@ import org.candour.document.read.table.TableFile;
 import org.candour.domain.body.Agency;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.progress.FirstLimit;
@@ -129,19 +128,13 @@ final class Imports {
   /** An imported review is measured against the newest version of the policy. */
   void measure(TalliedReview review) {
     review.limitedBy(
-        world
-            .services()
-            .queries()
-            .read(
-                manager(),
-                request -> {
-                  List<Framework> versions = request.data().history().versions();
-                  ReviewType newest =
-                      versions.get(versions.size() - 1).reviews().get(review.type.id());
-                  return FirstLimit.of(
-                      newest, review.received, Optional.empty(), request.data().calendar());
-                })
-            .orElseThrow());
+        world.read(
+            request -> {
+              List<Framework> versions = request.data().history().versions();
+              ReviewType newest = versions.get(versions.size() - 1).reviews().get(review.type.id());
+              return FirstLimit.of(
+                  newest, review.received, Optional.empty(), request.data().calendar());
+            }));
   }
 
   private String save(String reference, TalliedReview review) {
@@ -204,13 +197,13 @@ final class Imports {
 
   /** Gives every open imported action to its owner, which changes no figure. */
   void track() {
-    for (PastReview review : history().withOpenActions(manager()).orElseThrow()) {
+    for (PastReview review : history().withOpenActions(world.manager()).orElseThrow()) {
       HistoryCommand.TrackImportedActions command =
           new HistoryCommand.TrackImportedActions(
               review.openActions().stream()
                   .map(item -> new HistoryCommand.TrackImportedActions.Selected(item.id()))
                   .toList());
-      Attempts.submit(options -> history().track(manager(), command, options));
+      Attempts.submit(options -> history().track(world.manager(), command, options));
       for (PastItem item : find(review.reference()).items()) {
         item.tracked().ifPresent(tracked -> withOwners.put(tracked, actions.get(item.text())));
       }
@@ -221,27 +214,10 @@ final class Imports {
   void completeOne() {
     PastItem.Tracked tracked = world.dice().pick(List.copyOf(withOwners.keySet()));
     withOwners.remove(tracked).became(TalliedAction.State.DONE, world.clock().today());
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .actions()
-                .report(
-                    manager(),
-                    tracked.in().reference(),
-                    new ActionReportCommand.ReportAction(
-                        tracked.action(),
-                        ActionPlanEvent.ActionReported.Progress.DONE,
-                        Answers.TEXT),
-                    options));
+    world.report(world.manager(), tracked.in().reference(), tracked.action(), Progress.DONE);
     ActionCommand signOff =
         new ActionCommand.AnswerAction(tracked.action(), true, Optional.empty());
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .cases()
-                .execute(manager(), tracked.in().reference(), signOff, options));
+    world.execute(world.manager(), tracked.in().reference(), signOff);
   }
 
   /** One of them gets a later due date, which does not undo its having been overdue. */
@@ -249,29 +225,23 @@ final class Imports {
     PastItem.Tracked tracked = world.dice().pick(List.copyOf(withOwners.keySet()));
     TalliedAction action = withOwners.get(tracked);
     LocalDate until = world.clock().today().plusMonths(5);
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .cases()
-                .execute(
-                    manager(),
-                    tracked.in().reference(),
-                    new ActionCommand.ChangeAction(
-                        tracked.action(), action.agency, Optional.empty(), until, Answers.TEXT),
-                    options));
+    world.execute(
+        world.manager(),
+        tracked.in().reference(),
+        new ActionCommand.ChangeAction(
+            tracked.action(), action.agency, Optional.empty(), until, Answers.TEXT));
     action.postponed(world.clock().today(), until);
   }
 
   void remove(String reference) {
     HistoryCommand.RemoveHistory command =
         new HistoryCommand.RemoveHistory(find(reference).id(), Optional.empty(), Answers.TEXT);
-    Attempts.submit(options -> history().remove(manager(), command, options));
+    Attempts.submit(options -> history().remove(world.manager(), command, options));
     world.tally().setAside(reference);
   }
 
   PastReview find(String reference) {
-    return history().list(manager(), false, 1).orElseThrow().rows().stream()
+    return history().list(world.manager(), false, 1).orElseThrow().rows().stream()
         .map(PastReviewView::review)
         .filter(review -> review.reference().equals(reference))
         .findFirst()
@@ -292,7 +262,7 @@ final class Imports {
     ImportResult result =
         Attempts.result(
             history()
-                .importer(manager(), contents)
+                .importer(world.manager(), contents)
                 .orElseThrow()
                 .confirm(file, ImportChoices.NONE));
     if (result.preview().leftOut().size() > 1) { // the headings
@@ -310,9 +280,5 @@ final class Imports {
 
   private HistoryService history() {
     return world.casework().history();
-  }
-
-  private TenantUser manager() {
-    return world.cast().manager();
   }
 }

@@ -137,7 +137,7 @@ final class ListAccessRun implements Scene.Watcher {
 
   private String nameOf(PersonId person) {
     PeopleView view =
-        world.casework().people().view(world.cast().manager(), Optional.empty()).orElseThrow();
+        world.casework().people().view(world.manager(), Optional.empty()).orElseThrow();
     return PersonNames.nameOf(view.names(), person);
   }
 

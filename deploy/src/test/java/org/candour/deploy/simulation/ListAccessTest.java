@@ -17,8 +17,6 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.candour.application.common.policytext.TemplateParameters;
-import org.candour.application.people.admin.TenantProvisioner;
-import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.launch.TestScope;
 import org.candour.deploy.simulation.ListAccessRun.Seen;
@@ -26,7 +24,6 @@ import org.candour.deploy.simulation.ListComparison.Aspect;
 import org.candour.deploy.simulation.ListComparison.Difference;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.proof.ByteString;
@@ -144,12 +141,7 @@ class ListAccessTest {
   }
 
   private static Framework openBlind(Services services, String access) {
-    TemplateParameters parameters =
-        new TemplateParameters(
-            new PartnershipId("blind"),
-            "Simulated Partnership",
-            BankHolidays.ENGLAND_AND_WALES,
-            services.clock().today());
+    TemplateParameters parameters = new Policy("blind", true).parameters(services.clock().today());
     String steps =
         BLIND_STEP.replace("THIS", "first").replace("OTHER", "second")
             + BLIND_STEP.replace("THIS", "second").replace("OTHER", "first")
@@ -161,16 +153,7 @@ class ListAccessTest {
                 .utf8()
                 .replace("\nposts:\n", "\n" + access + READERS)
                 .replace("      agency-facts:\n", steps.indent(6)));
-    Framework framework = InstallationFixture.TEXTS.framework(text);
-    return services
-        .queries()
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              TenantProvisioner.open(
-                  tx, parameters.partnership(), framework, text, services.clock().instant());
-              return framework;
-            });
+    return World.provision(services.queries().store(), services, text);
   }
 
   @TestFactory

@@ -222,7 +222,7 @@ final class ListComparison {
     ReviewProgress progress = ReviewProgress.of(review, now);
     return line(
         review.review(),
-        isCompleted(review),
+        review.isFinished(),
         progress.currentStage().map(ReviewStage::name).orElse(""),
         progress.phase().orElse(""),
         progress.outcome().map(ReviewOutcome::label).orElse(""),
@@ -230,10 +230,6 @@ final class ListComparison {
             .clock()
             .map(clock -> line(clock.caption(), clock.deadline().dueBefore().orElseThrow())),
         returns(review, progress));
-  }
-
-  private static boolean isCompleted(ReviewStatus review) {
-    return review.isFinished();
   }
 
   /** Counts the returns to the first open request, or else to the last that was answered. */
@@ -253,21 +249,11 @@ final class ListComparison {
     return counted;
   }
 
-  private List<ListRows.WorkRow> dated(boolean own) {
-    ListRows.WorkFilter filter = new ListRows.WorkFilter(own, ListRows.WorkFilter.Due.ALL);
-    ListRows.Page<ListRows.WorkRow> first = casework.lists().work(user, filter, 1).due();
-    List<ListRows.WorkRow> rows = new ArrayList<>(first.rows());
-    for (int page = 2; page <= first.pages(); page++) {
-      rows.addAll(casework.lists().work(user, filter, page).due().rows());
-    }
-    return rows;
-  }
-
   private void tasks() {
     serveTasks(
         Aspect.OWN_TASKS,
         Aspect.OWN_ACTIONS,
-        dated(true),
+        TaskList.dated(casework.lists(), user, true),
         casework.lists().undatedTasks(user, true));
     for (ListRows.OpenTask row : casework.lists().undatedTasks(user, false)) {
       serve(Aspect.EVERYONES_UNDATED_TASKS, row.reference(), task(row.task()), row.subject());
@@ -325,7 +311,7 @@ final class ListComparison {
   }
 
   private void deadlines() {
-    for (ListRows.WorkRow row : dated(false)) {
+    for (ListRows.WorkRow row : TaskList.dated(casework.lists(), user, false)) {
       if (row.reference().isEmpty()) {
         continue; // a recurring duty, which belongs to no case
       }
@@ -415,7 +401,7 @@ final class ListComparison {
     if (home.caller().canSeeAccessLog() || home.caller().role() == PrimaryRole.CHAIR) {
       for (JournalSight sight : sights) {
         for (ReviewStatus review : sight.reviews()) {
-          if (!isCompleted(review)) {
+          if (!review.isFinished()) {
             total++;
             expect(Aspect.LIVE_REVIEW, sight, progress(review), sight.subject());
             sight

@@ -15,7 +15,7 @@ import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.lists.ListRows;
+import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesService;
@@ -52,8 +52,7 @@ record MeetingWork(Visit visit) {
             body.body(), new AtInstant(SimulatedClock.at(day, START)), MeetingMode.IN_ROOM);
     AgendaCommand.ListItem item =
         new AgendaCommand.ListItem(visit.reference(), visit.task().review(), visit.task().step());
-    Attempts.submit(
-        options -> visit.casework().meetings().call(visit.user(), call, List.of(item), options));
+    Attempts.submit(options -> meetings().call(visit.user(), call, List.of(item), options));
     return "for " + day;
   }
 
@@ -108,58 +107,33 @@ record MeetingWork(Visit visit) {
   }
 
   private String minute(CaseView.MeetingLink meeting) {
-    MinutesService minutes = visit.casework().minutes();
-    MinutesView draft =
-        minutes
-            .view(visit.user(), meeting.body(), meeting.meeting(), Optional.empty())
-            .orElseThrow();
+    MinutesView draft = visit.world().minutes(visit.user(), meeting).orElseThrow();
     if (draft.state() == MinutesView.State.CONFIRMED) {
       // The record of their confirmation was withdrawn, so they are corrected and sent again.
       MinutesPart part = draft.parts().get(0);
       MinutesCommand.WriteMinutes correction =
           new MinutesCommand.WriteMinutes(
               part.id(), "Correction " + draft.version(), part.versionTag());
-      Attempts.submit(
-          options ->
-              minutes.execute(
-                  visit.user(), meeting.body(), meeting.meeting(), correction, options));
+      execute(visit.user(), meeting, correction);
       return minute(meeting);
     }
     PersonId chair = new PersonId(draft.chairs().get(0).id());
-    Attempts.submit(
-        options ->
-            minutes.execute(
-                visit.user(),
-                meeting.body(),
-                meeting.meeting(),
-                new MinutesCommand.SendMinutes(Optional.of(chair)),
-                options));
+    execute(visit.user(), meeting, new MinutesCommand.SendMinutes(Optional.of(chair)));
     TenantUser confirmer = visit.world().cast().user(chair);
     if (visit
-        .casework()
-        .home()
-        .tasks(confirmer, ListRows.WorkFilter.Due.ALL, 1, false)
-        .orElseThrow()
-        .page()
-        .rows()
-        .stream()
+        .world()
+        .homeTasks(confirmer)
         .noneMatch(task -> task.path().endsWith(meeting.meeting() + "/minutes"))) {
       throw new Attempts.Refusal("The chair is not asked to confirm the minutes.");
     }
     long sent =
-        minutes
-            .view(confirmer, meeting.body(), meeting.meeting(), Optional.empty())
+        visit
+            .world()
+            .minutes(confirmer, meeting)
             .flatMap(MinutesView::sent)
             .orElseThrow()
             .sequence();
-    Attempts.submit(
-        options ->
-            minutes.execute(
-                confirmer,
-                meeting.body(),
-                meeting.meeting(),
-                new MinutesCommand.AnswerMinutes(sent, true, ""),
-                options));
+    execute(confirmer, meeting, new MinutesCommand.AnswerMinutes(sent, true, ""));
     return "minutes confirmed by " + chair;
   }
 
@@ -197,18 +171,10 @@ record MeetingWork(Visit visit) {
           Attempts.firstAccepted(
               List.of(List.<Vote>of(), votes),
               cast ->
-                  Attempts.submit(
-                      options ->
-                          visit
-                              .casework()
-                              .meetings()
-                              .decide(
-                                  visit.user(),
-                                  meeting.body(),
-                                  meeting.meeting(),
-                                  new AgendaCommand.DecideItem(
-                                      item.item(), option, answers, cast, Optional.empty()),
-                                  options)));
+                  decide(
+                      meeting,
+                      new AgendaCommand.DecideItem(
+                          item.item(), option, answers, cast, Optional.empty())));
         });
   }
 
@@ -225,11 +191,7 @@ record MeetingWork(Visit visit) {
   /** Members arrive until the meeting can decide, and one of them takes the chair. */
   private MeetingStatus.ItemStanding takeAttendance(CaseView.MeetingLink meeting) {
     MeetingView view =
-        visit
-            .casework()
-            .meetings()
-            .view(visit.user(), meeting.body(), meeting.meeting())
-            .orElseThrow();
+        meetings().view(visit.user(), meeting.body(), meeting.meeting()).orElseThrow();
     MeetingStatus.ItemStanding item = view.status().item(meeting.item()).orElseThrow();
     Optional<String> designated = item.designatedChair().map(PersonId::value);
     List<MeetingView.Candidate> members =
@@ -274,9 +236,22 @@ record MeetingWork(Visit visit) {
   private MeetingView execute(CaseView.MeetingLink meeting, MeetingCommand command) {
     return Attempts.submit(
         options ->
-            visit
-                .casework()
-                .meetings()
-                .execute(visit.user(), meeting.body(), meeting.meeting(), command, options));
+            meetings().execute(visit.user(), meeting.body(), meeting.meeting(), command, options));
+  }
+
+  private void execute(TenantUser user, CaseView.MeetingLink meeting, MinutesCommand command) {
+    MinutesService minutes = visit.casework().minutes();
+    Attempts.submit(
+        options -> minutes.execute(user, meeting.body(), meeting.meeting(), command, options));
+  }
+
+  private void decide(CaseView.MeetingLink meeting, AgendaCommand.DecideItem item) {
+    Attempts.submit(
+        options ->
+            meetings().decide(visit.user(), meeting.body(), meeting.meeting(), item, options));
+  }
+
+  private MeetingService meetings() {
+    return visit.casework().meetings();
   }
 }

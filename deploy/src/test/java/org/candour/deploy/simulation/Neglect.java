@@ -15,7 +15,6 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
-import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
@@ -25,7 +24,7 @@ import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.late.LateItem;
-import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PersonId;
@@ -117,26 +116,16 @@ final class Neglect {
 
   Action agree(String reference) {
     LocalDate by = today().plusDays(20L + actions.size());
-    List<ActionStatus> all =
-        execute(
-                reference,
-                new ActionCommand.AgreeActions(
-                    REVIEW,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of(Answers.TEXT),
-                    List.of(
-                        new ActionCommand.AgreeActions.Agreed(
-                            Answers.TEXT,
-                            agency(0),
-                            Optional.of(contact(0)),
-                            by,
-                            Optional.of(Answers.TEXT),
-                            Optional.empty())),
-                    Optional.of(Answers.TEXT)))
-            .assessment()
-            .plan()
-            .actions();
+    var agreed =
+        new ActionCommand.AgreeActions.Agreed(
+            Answers.TEXT,
+            agency(0),
+            Optional.of(contact(0)),
+            by,
+            Optional.of(Answers.TEXT),
+            Optional.empty());
+    ActionCommand agree = ActionWork.recommend(REVIEW, Answers.TEXT, List.of(agreed));
+    List<ActionStatus> all = execute(reference, agree).assessment().plan().actions();
     Action action = new Action(reference, all.get(all.size() - 1).action(), by, agency(0));
     actions.add(action);
     return action;
@@ -146,14 +135,8 @@ final class Neglect {
   void importPlan() {
     new Imports(world).loosePlan(Optional.empty());
     List<PastReview> plans =
-        world
-            .services()
-            .queries()
-            .read(
-                world.cast().manager(),
-                request ->
-                    request.tx().repository(HistoryRepository.class).all(request.partnership()))
-            .orElseThrow();
+        world.read(
+            request -> request.tx().repository(HistoryRepository.class).all(request.partnership()));
     for (PastItem item :
         plans.stream()
             .flatMap(plan -> plan.items(PastItem.Kind.ACTION).stream())
@@ -184,7 +167,7 @@ final class Neglect {
 
   /** Its owner asks, and is refused when they try to sign that off themselves. */
   void askToDrop(Action action) {
-    report(action, ActionPlanEvent.ActionReported.Progress.CANNOT);
+    report(action, Progress.CANNOT);
     assertThat(
             world
                 .casework()
@@ -209,7 +192,7 @@ final class Neglect {
   }
 
   void reportDone(Action action) {
-    report(action, ActionPlanEvent.ActionReported.Progress.DONE);
+    report(action, Progress.DONE);
     action.reportedDone = true;
   }
 
@@ -236,7 +219,7 @@ final class Neglect {
           .casework()
           .cases()
           .execute(
-              world.cast().manager(),
+              world.manager(),
               reference,
               new ProgressCommand.Extend(
                   due.review(),
@@ -258,23 +241,12 @@ final class Neglect {
     return new ActionCommand.AnswerAction(action.id, accepts, Optional.of(Answers.TEXT));
   }
 
-  private void report(Action action, ActionPlanEvent.ActionReported.Progress progress) {
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .actions()
-                .report(
-                    world.cast().user(contact(0)),
-                    action.reference,
-                    new ActionReportCommand.ReportAction(action.id, progress, Answers.TEXT),
-                    options));
+  private void report(Action action, Progress progress) {
+    world.report(world.cast().user(contact(0)), action.reference, action.id, progress);
   }
 
   private CaseView execute(String reference, CaseCommand command) {
-    return Attempts.submit(
-        options ->
-            world.casework().cases().execute(world.cast().manager(), reference, command, options));
+    return world.execute(world.manager(), reference, command);
   }
 
   private String agency(int number) {

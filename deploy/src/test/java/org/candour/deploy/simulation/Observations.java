@@ -187,9 +187,8 @@ final class Observations {
       String name = meeting.step() + " " + meeting.startsAt().start();
       addPacks(
           user, new PackTarget.OfMeeting(meeting.body(), meeting.meeting()), "pack " + name, seen);
-      casework
-          .minutes()
-          .view(user, meeting.body(), meeting.meeting(), Optional.empty())
+      world
+          .minutes(user, meeting)
           .ifPresent(minutes -> seen.put("minutes " + name, MinutesPaper.of(minutes)));
     }
   }
@@ -237,7 +236,7 @@ final class Observations {
   /**
    * Returns the copy that the business unit would send to a member of the family, or to a stranger.
    */
-  Object redactedCopy(String reference, Optional<FamilyMember> requester) {
+  Map<String, ?> redactedCopy(String reference, Optional<FamilyMember> requester) {
     RecordId record = new RecordId(RecordId.Kind.CASE, reference);
     String name = requester.map(FamilyMember::displayName).orElse("Any Requester");
     Selection selection =
@@ -249,7 +248,7 @@ final class Observations {
             Map.of());
     return casework
         .subjectAccess()
-        .redactedCopy(world.cast().manager(), selection, List.of())
+        .redactedCopy(world.manager(), selection, List.of())
         .orElseThrow()
         .documents();
   }

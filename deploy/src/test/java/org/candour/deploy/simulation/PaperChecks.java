@@ -75,7 +75,7 @@ record PaperChecks(World world, Reading reading) {
             : world
                 .casework()
                 .partnerships()
-                .caller(world.cast().manager())
+                .caller(world.manager())
                 .orElseThrow()
                 .framework()
                 .register();

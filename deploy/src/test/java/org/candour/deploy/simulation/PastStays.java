@@ -168,11 +168,7 @@ final class PastStays implements Observer {
     Set<String> dates = new TreeSet<>();
     for (ReviewStatus review :
         readsReports ? state.assessment().reviews() : List.<ReviewStatus>of()) {
-      world
-          .casework()
-          .reports()
-          .paper(world.cast().manager(), state.reference(), review.review())
-          .stream()
+      world.casework().reports().paper(world.manager(), state.reference(), review.review()).stream()
           .flatMap(report -> report.passages().stream())
           .filter(Passage.Table.class::isInstance)
           .flatMap(table -> DATE.matcher(PaperText.of(List.of(table))).results())

@@ -57,12 +57,7 @@ record Policy(String id, boolean template) {
   /** Opens the partnership, with nobody in it, and moves the clock to a day when it is in force. */
   Framework open(Services services) {
     if (template) {
-      TemplateParameters parameters =
-          new TemplateParameters(
-              partnership(),
-              "Simulated Partnership",
-              BankHolidays.ENGLAND_AND_WALES,
-              services.clock().today());
+      TemplateParameters parameters = parameters(services.clock().today());
       services.provisioner().openFromTemplate(id, parameters);
       return InstallationFixture.TEXTS.framework(InstallationFixture.TEXTS.begun(id, parameters));
     }
@@ -72,19 +67,18 @@ record Policy(String id, boolean template) {
     return framework;
   }
 
+  TemplateParameters parameters(LocalDate start) {
+    return new TemplateParameters(
+        partnership(), "Simulated Partnership", BankHolidays.ENGLAND_AND_WALES, start);
+  }
+
   static Services services(InstallationFixture installation) {
     return Services.on(installation.store(), EARLIEST_START);
   }
 
   ByteString text() {
     return template
-        ? InstallationFixture.TEXTS.begun(
-            id,
-            new TemplateParameters(
-                partnership(),
-                "Simulated Partnership",
-                BankHolidays.ENGLAND_AND_WALES,
-                EARLIEST_START))
+        ? InstallationFixture.TEXTS.begun(id, parameters(EARLIEST_START))
         : InstallationFixture.TEXTS.bundled().get(id);
   }
 }

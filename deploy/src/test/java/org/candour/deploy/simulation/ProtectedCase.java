@@ -1,9 +1,5 @@
 package org.candour.deploy.simulation;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.ProgressCommand;
@@ -68,7 +61,7 @@ final class ProtectedCase {
   ProtectedCase(World world, UniqueWords words) {
     this.world = world;
     this.words = words;
-    manager = world.cast().manager();
+    manager = world.manager();
     police = world.cast().user(world.cast().contacts(POLICE).get(0));
     askedAgency = world.cast().contacts(ASKED).get(0);
     guest = world.cast().addContact(ASKED);
@@ -93,8 +86,7 @@ final class ProtectedCase {
     ReportCommand quote =
         new ReportCommand.SaveReportSection(
             REVIEW, "analysis", Optional.of(sister + " was at home. “" + answer + "”"), 0);
-    Attempts.submit(
-        options -> world.casework().reports().execute(manager, reference, quote, options));
+    Attempts.submit(world.casework().reports()::execute, manager, reference, quote);
   }
 
   private String refer(String child) {
@@ -104,8 +96,7 @@ final class ProtectedCase {
             POLICE,
             Map.of("subject", new Value.Choice("child"), "subject-name", name(child)),
             Map.of("reason", new Value.Text(words.next())));
-    return Attempts.submit(options -> world.casework().cases().refer(manager, referral, options))
-        .reference();
+    return world.refer(referral);
   }
 
   private Value name(String first) {
@@ -158,8 +149,7 @@ final class ProtectedCase {
             Map.of(),
             Map.of(),
             false);
-    Attempts.submit(
-        options -> world.casework().returnRequests().execute(manager, reference, request, options));
+    Attempts.submit(world.casework().returnRequests()::execute, manager, reference, request);
     world.openCase(police, reference);
     world.openCase(world.cast().user(askedAgency), reference);
   }
@@ -173,19 +163,11 @@ final class ProtectedCase {
             Optional.of("return"),
             Map.of(QUESTION, new Value.Text("Officers met " + words.next() + ". " + answer)),
             Map.of());
-    Attempts.submit(
-        options -> world.casework().returns().execute(police, reference, send, options));
+    Attempts.submit(world.casework().returns()::execute, police, reference, send);
   }
 
   private long attach(TenantUser user, AttachmentTarget target) {
-    IncomingFile upload =
-        new IncomingFile(
-            informant + ".txt", new ByteArrayInputStream(answer.getBytes(StandardCharsets.UTF_8)));
-    try {
-      world.services().attachments().attach(user, target, upload, CommandOptions.now());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    world.attach(user, target, informant + ".txt", answer);
     return world.openCase(user, reference).history().stream()
         .filter(
             entry ->
@@ -212,8 +194,7 @@ final class ProtectedCase {
 
   private void admitGuest() {
     TenantUser user = world.cast().user(guest);
-    Attempts.submit(
-        options -> world.casework().access().requestAccess(user, reference, "An audit.", options));
+    Attempts.submit(world.casework().access()::requestAccess, user, reference, "An audit.");
     execute(new AccessCommand.GiveAccess(guest, world.clock().today().plusDays(30)));
     world.openCase(user, reference);
   }
@@ -222,8 +203,7 @@ final class ProtectedCase {
     ReturnChangeCommand restrict =
         new ReturnChangeCommand.RestrictReturn(
             REVIEW, STEP, POLICE, Set.of(QUESTION), Set.of(file));
-    Attempts.submit(
-        options -> world.casework().returnChanges().execute(police, reference, restrict, options));
+    Attempts.submit(world.casework().returnChanges()::execute, police, reference, restrict);
   }
 
   /** Returns the restricted sentence as a word processor would type it. */
@@ -234,8 +214,7 @@ final class ProtectedCase {
   void quoteInNote() {
     NoteCommand.AddCaseNote note =
         new NoteCommand.AddCaseNote(words.next() + " rang. " + quotation());
-    Attempts.submit(
-        options -> world.casework().sharedNotes().add(manager, reference, note, options));
+    Attempts.submit(world.casework().sharedNotes()::add, manager, reference, note);
   }
 
   /** Records a safety warning, and repeats one of its sentences in a note. */
@@ -246,21 +225,18 @@ final class ProtectedCase {
             MOTHER,
             Map.of(ContactFields.SAFETY_WARNING, new Value.Text("Never visit alone. " + warning))));
     Attempts.submit(
-        options ->
-            world
-                .casework()
-                .sharedNotes()
-                .add(manager, reference, new NoteCommand.AddCaseNote(warning), options));
+        world.casework().sharedNotes()::add,
+        manager,
+        reference,
+        new NoteCommand.AddCaseNote(warning));
   }
 
   void execute(CaseCommand command) {
-    Attempts.submit(
-        options -> world.casework().cases().execute(manager, reference, command, options));
+    world.execute(manager, reference, command);
   }
 
   void execute(AccessCommand command) {
-    Attempts.submit(
-        options -> world.casework().access().execute(manager, reference, command, options));
+    Attempts.submit(world.casework().access()::execute, manager, reference, command);
   }
 
   List<StoredData.Item> items() {
@@ -273,14 +249,7 @@ final class ProtectedCase {
   }
 
   void erase(String item) {
-    ErasureCommand.EraseItems erase =
-        new ErasureCommand.EraseItems(Set.of(item), "It was asked for.");
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .erasure()
-                .erase(manager, new ErasureScope.Case(reference), erase, options));
+    world.erase(reference, item);
   }
 
   /** Erases the first stored answer to a question among some entries. */

@@ -135,13 +135,6 @@ record PublicationWork(Visit visit) {
   }
 
   private PublicationView execute(EntryBasis basis, PublicationCommand command) {
-    return Attempts.submit(
-        basis,
-        options ->
-            visit
-                .world()
-                .services()
-                .publications()
-                .execute(visit.user(), visit.reference(), command, options));
+    return visit.submit(basis, visit.world().services().publications()::execute, command);
   }
 }

@@ -31,7 +31,7 @@ final class Readers {
    */
   List<TenantUser> all() {
     return Stream.concat(
-            Stream.of(world.cast().manager(), withConflicts()),
+            Stream.of(world.manager(), withConflicts()),
             Stream.of(
                     scrutineer(),
                     first(caller -> caller.role() == PrimaryRole.CHAIR),

@@ -14,8 +14,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.Outcome;
-import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.records.erasure.StoredData;
 import org.candour.deploy.PreviousRelease;
 import org.candour.deploy.admin.InstallationFixture;
@@ -84,14 +82,14 @@ class RemovalInvariantTest {
         .casework()
         .notes()
         .save(
-            world.cast().manager(),
+            world.manager(),
             played.reference,
             "draft",
             "Ring " + played.sister,
             Optional.empty(),
             false);
     compare("sister", () -> played.erase("subject.relative-1"));
-    assertThat(world.casework().notes().list(world.cast().manager(), played.reference).toString())
+    assertThat(world.casework().notes().list(world.manager(), played.reference).toString())
         .contains("Ring " + Value.Erased.MARKER);
     compare("answer", () -> played.erase(event -> true, ProtectedCase.QUESTION));
     compare("first subject", () -> played.erase("subject." + Family.SUBJECT));
@@ -178,7 +176,7 @@ class RemovalInvariantTest {
   }
 
   private void requestCopyAsEachFamilyMember() {
-    CaseView view = world.openCase(world.cast().manager(), played.reference);
+    CaseView view = world.openCase(world.manager(), played.reference);
     for (FamilyMember member : view.family().members()) {
       String copy = observations.redactedCopy(played.reference, Optional.of(member)).toString();
       assertThat(copy).contains(member.displayName());
@@ -199,14 +197,7 @@ class RemovalInvariantTest {
   private void refer() {
     played = new ProtectedCase(world, WORDS);
     if (TestScope.WHOLE) {
-      assertThat(
-              world
-                  .services()
-                  .packs()
-                  .make(
-                      world.cast().manager(),
-                      new PackTarget.OfReview(played.reference, "review-1")))
-          .isInstanceOf(Outcome.Done.class);
+      world.makePack(played.reference, "review-1");
     }
   }
 

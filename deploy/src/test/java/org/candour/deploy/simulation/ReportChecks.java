@@ -96,7 +96,7 @@ final class ReportChecks {
       PeriodReportCommand request =
           new PeriodReportCommand.RequestSection(
               section.id(), author.person(), world.clock().today().plusDays(7));
-      Attempts.submit(options -> reports.execute(world.cast().manager(), key, request, options));
+      Attempts.submit(options -> reports.execute(world.manager(), key, request, options));
     }
     PeriodReportCommand write =
         new PeriodReportCommand.WriteSection(

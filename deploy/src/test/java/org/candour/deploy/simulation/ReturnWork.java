@@ -15,7 +15,6 @@ import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.home.ListedTask;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
@@ -217,13 +216,8 @@ record ReturnWork(Visit visit) {
         new ReturnCommand.AskForWord(review, offer.step(), agency, manager, answer, seen));
     TenantUser approver = visit.world().cast().user(manager);
     if (visit
-        .casework()
-        .home()
-        .tasks(approver, ListRows.WorkFilter.Due.ALL, 1, false)
-        .orElseThrow()
-        .page()
-        .rows()
-        .stream()
+        .world()
+        .homeTasks(approver)
         .noneMatch(task -> task.kind() == ListedTask.Kind.RETURN_APPROVAL)) {
       throw new Attempts.Refusal("The manager is not asked to approve the return.");
     }
@@ -234,25 +228,14 @@ record ReturnWork(Visit visit) {
   }
 
   private void execute(TenantUser user, ReturnCommand command) {
-    Attempts.submit(
-        options -> visit.casework().returns().execute(user, visit.reference(), command, options));
+    Attempts.submit(visit.casework().returns()::execute, user, visit.reference(), command);
   }
 
   private void execute(ReturnRequestCommand command) {
-    Attempts.submit(
-        options ->
-            visit
-                .casework()
-                .returnRequests()
-                .execute(visit.user(), visit.reference(), command, options));
+    visit.submit(visit.casework().returnRequests()::execute, command);
   }
 
   private void change(ReturnChangeCommand command) {
-    Attempts.submit(
-        options ->
-            visit
-                .casework()
-                .returnChanges()
-                .execute(visit.user(), visit.reference(), command, options));
+    visit.submit(visit.casework().returnChanges()::execute, command);
   }
 }

@@ -14,13 +14,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.cases.referral.PublicReferralView;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.DisclosureCheck;
 import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.identifiers.CaseIdentifiers;
-import org.candour.application.meetings.packs.PackTarget;
-import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.launch.TestScope;
@@ -71,7 +68,7 @@ class RouteInvariantTest {
     try (InstallationFixture installation = InstallationFixture.create()) {
       world = World.open(installation, policy, 1);
       observations = new Observations(world, installation);
-      manager = world.cast().manager();
+      manager = world.manager();
       Attempts.submit(options -> world.casework().referralInbox().turn(manager, true, options));
       uncle = world.cast().addUnitReader();
       neighbour = world.cast().addUnitReader();
@@ -149,9 +146,9 @@ class RouteInvariantTest {
           if (world.casework().cases().view(user(uncle), referral.earlierCase).isPresent()) {
             seen.add("uncle: the subjects' earlier case");
           }
-          makePack(reference, "review-1");
+          world.makePack(reference, "review-1");
           Event.REVIEW_OPENED.force(world, reference);
-          makePack(reference, "review-2");
+          world.makePack(reference, "review-2");
           Map<String, String> read = observations.of(manager.person(), reference);
           look.accept("case pack", read.get("pack review-1 1")::contains);
           look.accept("case second pack", read.get("pack review-2 1")::contains);
@@ -165,23 +162,12 @@ class RouteInvariantTest {
     return seen;
   }
 
-  private void makePack(String reference, String review) {
-    Attempts.result(
-        world.services().packs().make(manager, new PackTarget.OfReview(reference, review)));
-  }
-
   private boolean isMatched(String typed) {
-    return world
-        .services()
-        .queries()
-        .read(
-            manager,
-            request ->
-                !new DisclosureCheck(request)
-                    .search(
-                        "We heard of " + typed + ".", SearchScope.ofPublic(CaseIdentifiers.none()))
-                    .isEmpty())
-        .orElseThrow();
+    return world.read(
+        request ->
+            !new DisclosureCheck(request)
+                .search("We heard of " + typed + ".", SearchScope.ofPublic(CaseIdentifiers.none()))
+                .isEmpty());
   }
 
   private boolean isFound(String typed) {
@@ -232,12 +218,6 @@ class RouteInvariantTest {
             .findFirst()
             .orElseThrow()
             .id();
-    var erase = new ErasureCommand.EraseItems(Set.of("subject." + member), "It was asked for.");
-    Attempts.submit(
-        options ->
-            world
-                .casework()
-                .erasure()
-                .erase(manager, new ErasureScope.Case(reference), erase, options));
+    world.erase(reference, "subject." + member);
   }
 }

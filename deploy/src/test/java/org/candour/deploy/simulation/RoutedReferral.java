@@ -78,7 +78,7 @@ final class RoutedReferral {
     this.world = world;
     this.type = type;
     this.letters = letters;
-    manager = world.cast().manager();
+    manager = world.manager();
     agency = new PublicReferralRules(world.framework()).agencies(type).get(0).id();
     earlierCase = refer(aboutSubjects());
     halfSister = word() + " " + word();
@@ -174,9 +174,7 @@ final class RoutedReferral {
   }
 
   private String refer(ReferralCommand.Refer referral) {
-    String reference =
-        Attempts.submit(options -> world.casework().cases().refer(manager, referral, options))
-            .reference();
+    String reference = world.refer(referral);
     world.openCase(manager, reference);
     return reference;
   }

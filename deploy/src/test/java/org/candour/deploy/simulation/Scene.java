@@ -51,7 +51,7 @@ record Scene(World world, CaseState state, Watcher watcher) {
   }
 
   TenantUser manager() {
-    return world.cast().manager();
+    return world.manager();
   }
 
   /** Makes a change to one of the choices, at random. False if there are none. */
@@ -68,6 +68,10 @@ record Scene(World world, CaseState state, Watcher watcher) {
     return state.current().stream()
         .filter(
             task -> task.kind() == Task.Kind.RETURN && !task.review().equals(ReviewType.OF_CASE));
+  }
+
+  <C, T> boolean submit(Attempts.OnCase<C, T> service, TenantUser by, C command) {
+    return submit(command, options -> service.apply(by, reference(), command, options));
   }
 
   <T> boolean submit(Object what, Function<CommandOptions, Outcome<T>> command) {

@@ -188,11 +188,7 @@ record SeveralSubjects(
             Optional.of(
                 new ReferralCommand.ReferredFamily(
                     ofFirst, people, together ? further : Map.of())));
-    String reference =
-        Attempts.submit(
-                options ->
-                    world.casework().cases().refer(world.cast().manager(), referral, options))
-            .reference();
+    String reference = world.refer(referral);
     world.tally().referred(reference, review, world.clock().today());
     if (!together) {
       new TreeMap<>(further)

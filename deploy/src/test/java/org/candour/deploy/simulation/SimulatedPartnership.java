@@ -103,7 +103,7 @@ public final class SimulatedPartnership {
     String own = policy.replaceFirst("(?m)^partnership: .*", "partnership: " + id);
     Framework framework = World.provision(store, services, ByteString.utf8(own));
     World world = World.of(services, framework, 1, id + "-");
-    TenantUser manager = world.cast().manager();
+    TenantUser manager = world.manager();
     SavePrivacyNotice notice =
         new SavePrivacyNotice(Answers.TEXT, Answers.TEXT, Answers.TEXT, Answers.TEXT, "", true);
     Attempts.submit(options -> world.casework().privacyNotices().save(manager, notice, options));
@@ -125,7 +125,7 @@ public final class SimulatedPartnership {
   }
 
   public String manager() {
-    return world.cast().manager().person().value();
+    return world.manager().person().value();
   }
 
   public static String emailAddress(String person) {
@@ -228,19 +228,13 @@ public final class SimulatedPartnership {
 
   /** Once the minutes that a task needs have been sent, it is the chair's turn. */
   private Optional<Turn> confirmation(CaseState state, Task task) {
-    TenantUser manager = world.cast().manager();
+    TenantUser manager = world.manager();
     return meetingWork(state, task, MeetingTask.Kind.MINUTES).stream()
         .flatMap(
             decision ->
                 world.openCase(manager, state.reference()).meetings().stream()
                     .filter(meeting -> meeting.step().equals(decision)))
-        .flatMap(
-            meeting ->
-                world
-                    .casework()
-                    .minutes()
-                    .view(manager, meeting.body(), meeting.meeting(), Optional.empty())
-                    .stream())
+        .flatMap(meeting -> world.minutes(manager, meeting).stream())
         .filter(minutes -> minutes.state() == MinutesView.State.SENT)
         .map(
             minutes ->
@@ -257,7 +251,7 @@ public final class SimulatedPartnership {
   private Turn turn(String reference, ActionStatus action) {
     TenantUser owner =
         action.state().waits()
-            ? world.cast().manager()
+            ? world.manager()
             : world.cast().of(action.agency()).stream()
                 .map(world.cast()::user)
                 .filter(
@@ -282,7 +276,7 @@ public final class SimulatedPartnership {
 
   /** Brings a case's meetings forward to this moment, in place of waiting for them. */
   public void beginMeetings(String reference) {
-    TenantUser manager = world.cast().manager();
+    TenantUser manager = world.manager();
     Instant now = read(reference).now();
     for (CaseView.MeetingLink meeting : world.openCase(manager, reference).meetings()) {
       if (meeting.startsAt().start().isAfter(now)) {

@@ -149,11 +149,7 @@ final class Simulation {
             world.dice().pick(world.cast().agencies()),
             facts,
             world.answers().to(type.referral().questions(), "", new Facts(facts)));
-    String reference =
-        Attempts.submit(
-                options ->
-                    world.casework().cases().refer(world.cast().manager(), referral, options))
-            .reference();
+    String reference = world.refer(referral);
     note(begin(reference, plot, type, world.clock().today()), "Referred for " + type.id());
     return reference;
   }
@@ -357,12 +353,11 @@ final class Simulation {
 
   private void advance(LiveCase played, ActionStatus action) {
 
-    TenantUser user =
-        action.state().waits() ? world.cast().manager() : ActionWork.ownerOf(world, action);
+    TenantUser user = action.state().waits() ? world.manager() : ActionWork.ownerOf(world, action);
     note(played, user.person() + ": " + action.action());
     if (world.cast().hasConflict(user.person(), played.reference)) {
       // The action is hidden from its owner, so the business unit reports on it.
-      user = world.cast().manager();
+      user = world.manager();
     } else if (!TaskList.read(world, user, played.reference).actions().contains(action.action())) {
       throw new AssertionError("The action is not on its owner's list.");
     }

@@ -8,21 +8,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackCover;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.meetings.packs.PackView;
-import org.candour.application.records.subjectaccess.PersonQuery;
-import org.candour.application.records.subjectaccess.RecordId;
-import org.candour.application.records.subjectaccess.Selection;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.FamilyMember;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,35 +47,22 @@ class SubjectDocumentsTest {
       String snapshot, SeveralSubjects people, String sentAt, String requester) throws Exception {
     try (InstallationFixture installation = InstallationFixture.create()) {
       World world = World.open(installation, people.policy(), 1).thorough();
-      TenantUser manager = world.cast().manager();
+      TenantUser manager = world.manager();
       String reference = people.refer(world);
       SeveralSubjects.playUntil(world, reference, state -> hasSentItsReport(state, sentAt));
       world.services().packs().make(manager, new PackTarget.OfReview(reference, "review-1"));
-      Map<String, Object> documents =
-          new TreeMap<>(new Observations(world, installation).read(manager.person(), reference));
+      Observations observations = new Observations(world, installation);
+      Map<String, Object> documents = new TreeMap<>(observations.read(manager.person(), reference));
       documents
           .keySet()
           .removeIf(name -> !name.matches("(family letter|letter|pack review|minutes|report).*"));
-      RecordId record = new RecordId(RecordId.Kind.CASE, reference);
-      String member =
+      FamilyMember member =
           world.openCase(manager, reference).family().members().stream()
               .filter(person -> person.displayName().equals(requester))
               .findFirst()
-              .orElseThrow()
-              .id();
-      Selection selection =
-          new Selection(
-              new PersonQuery(List.of(requester), Optional.empty()),
-              Map.of(record, Selection.Scope.WHOLE),
-              Set.of(),
-              Map.of(record, member),
-              Map.of());
-      world
-          .casework()
-          .subjectAccess()
-          .redactedCopy(manager, selection, List.of())
-          .orElseThrow()
-          .documents()
+              .orElseThrow();
+      observations
+          .redactedCopy(reference, Optional.of(member))
           .forEach(
               (name, paper) ->
                   documents.put("redacted copy for " + requester + ": " + name, paper));

@@ -16,10 +16,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand.PersonChoice.Place;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.meetings.packs.PackTarget;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.launch.TestScope;
 import org.candour.deploy.simulation.UnfoldingCase.Arrival;
@@ -223,16 +221,11 @@ class SubjectsInvariantTest {
       throws Exception {
     try (InstallationFixture installation = InstallationFixture.create()) {
       World world = World.open(installation, people.policy(), SEED).thorough();
-      TenantUser manager = world.cast().manager();
+      TenantUser manager = world.manager();
       String reference = people.refer(world, together);
       SeveralSubjects.playUntil(world, reference, SubjectsInvariantTest::involvesTheFamily);
       Family family = world.openCase(manager, reference).family();
-      assertThat(
-              world
-                  .services()
-                  .packs()
-                  .make(manager, new PackTarget.OfReview(reference, "review-1")))
-          .isInstanceOf(Outcome.Done.class);
+      world.makePack(reference, "review-1");
       Map<String, String> seen = new TreeMap<>();
       new Observations(world, installation)
           .of(manager.person(), reference)

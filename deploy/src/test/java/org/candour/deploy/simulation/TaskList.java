@@ -13,13 +13,18 @@ record TaskList(List<String> tasks, List<String> actions) {
 
   static TaskList read(World world, TenantUser user, String reference) {
     ListService lists = world.casework().lists();
-    ListRows.WorkFilter own = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
-    ListRows.Page<ListRows.WorkRow> first = lists.work(user, own, 1).due();
+    return of(dated(lists, user, true), lists.undatedTasks(user, true), reference);
+  }
+
+  /** Reads every page of the person's own dated work, or of everyone's. */
+  static List<ListRows.WorkRow> dated(ListService lists, TenantUser user, boolean own) {
+    ListRows.WorkFilter filter = new ListRows.WorkFilter(own, ListRows.WorkFilter.Due.ALL);
+    ListRows.Page<ListRows.WorkRow> first = lists.work(user, filter, 1).due();
     List<ListRows.WorkRow> dated = new ArrayList<>(first.rows());
     for (int page = 2; page <= first.pages(); page++) {
-      dated.addAll(lists.work(user, own, page).due().rows());
+      dated.addAll(lists.work(user, filter, page).due().rows());
     }
-    return of(dated, lists.undatedTasks(user, true), reference);
+    return dated;
   }
 
   static TaskList of(

@@ -1,5 +1,6 @@
 package org.candour.deploy.simulation;
 
+import java.time.LocalDate;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.challenges.VisibleChallenge;
@@ -42,16 +43,8 @@ final class TaskPages {
   }
 
   private static String endDelay(Visit visit) {
-    DelayCommand end =
-        new DelayCommand.EndDelay(
-            visit.task().review(), LondonTime.dayOf(visit.view().assessment().about()));
-    Attempts.submit(
-        options ->
-            visit
-                .world()
-                .casework()
-                .cases()
-                .execute(visit.user(), visit.view().reference(), end, options));
+    LocalDate today = LondonTime.dayOf(visit.view().assessment().about());
+    visit.execute(new DelayCommand.EndDelay(visit.task().review(), today));
     return "delay ended";
   }
 }

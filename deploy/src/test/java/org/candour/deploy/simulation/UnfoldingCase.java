@@ -124,7 +124,8 @@ final class UnfoldingCase {
     this.sister = sister;
     start = world.clock().today();
     past = new PastStays(world, true);
-    Attempts.submit(options -> world.casework().referralInbox().turn(manager(), true, options));
+    Attempts.submit(
+        options -> world.casework().referralInbox().turn(world.manager(), true, options));
     List<Map<String, Value>> relatives =
         new ArrayList<>(List.of(relative("Rosa Garcia", "mother")));
     if (sister == Place.EXISTING) {
@@ -133,11 +134,9 @@ final class UnfoldingCase {
     ReviewType type = type(setting.firstType());
     ReferralCommand.Refer referral =
         referral(type, setting.police(), "Ines Garcia", Map.of(), relatives, Map.of());
-    reference =
-        Attempts.submit(options -> world.casework().cases().refer(manager(), referral, options))
-            .reference();
+    reference = world.refer(referral);
     world.tally().referred(reference, type, start);
-    world.openCase(manager(), reference);
+    world.openCase(world.manager(), reference);
     news.add(new News("Ines", "harm", start));
   }
 
@@ -246,7 +245,8 @@ final class UnfoldingCase {
                     Optional.empty()),
                 new PersonChoice(PersonChoice.idAt(1), sister, member, Optional.empty())),
             List.of());
-    Attempts.submit(options -> world.casework().referralInbox().execute(manager(), add, options));
+    Attempts.submit(
+        options -> world.casework().referralInbox().execute(world.manager(), add, options));
     if (sister == Place.SUBJECT) {
       news.add(new News("Lucia", "harm", world.clock().today()));
     }
@@ -414,12 +414,14 @@ final class UnfoldingCase {
         state.file().journal().find(decided).orElseThrow().entry().metadata().by().person();
     for (ReviewStatus review : state.assessment().reviews()) {
       PackTarget target = new PackTarget.OfReview(reference, review.review());
-      Attempts.result(packs.make(manager(), target));
+      Attempts.result(packs.make(world.manager(), target));
       world.services().packGenerator().run("node", true);
-      int latest = packs.view(manager(), target, 1).orElseThrow().last();
+      int latest = packs.view(world.manager(), target, 1).orElseThrow().last();
       boolean byMember = review.review().equals(RAPID) && world.cast().everyone().contains(member);
       for (TenantUser reader :
-          byMember ? List.of(manager(), world.cast().user(member)) : List.of(manager())) {
+          byMember
+              ? List.of(world.manager(), world.cast().user(member))
+              : List.of(world.manager())) {
         String whose = reader.person() + "'s pack for " + review.review();
         List<PackView> copies =
             IntStream.rangeClosed(1, latest)
@@ -492,7 +494,7 @@ final class UnfoldingCase {
   }
 
   private void checkMerge() {
-    Family family = world.openCase(manager(), reference).family();
+    Family family = world.openCase(world.manager(), reference).family();
     checkKept(family, List.of("Ines Garcia", "Ines Whitmore"), OF_INES);
     if (sister != Place.LEFT_OUT) {
       checkKept(
@@ -526,14 +528,10 @@ final class UnfoldingCase {
 
   private String report() {
     return PaperText.of(
-        world.casework().reports().paper(manager(), reference, RAPID).orElseThrow());
+        world.casework().reports().paper(world.manager(), reference, RAPID).orElseThrow());
   }
 
   private ReviewType type(String id) {
     return world.framework().pathway(id).orElseThrow();
-  }
-
-  private TenantUser manager() {
-    return world.cast().manager();
   }
 }

@@ -86,8 +86,15 @@ record Visit(World world, Plot plot, TenantUser user, CaseView view, Task task) 
   }
 
   CaseView execute(EntryBasis basis, CaseCommand command) {
-    return Attempts.submit(
-        basis, options -> casework().cases().execute(user, reference(), command, options));
+    return submit(basis, casework().cases()::execute, command);
+  }
+
+  <C, T> T submit(Attempts.OnCase<C, T> service, C command) {
+    return submit(EntryBasis.ACT, service, command);
+  }
+
+  <C, T> T submit(EntryBasis basis, Attempts.OnCase<C, T> service, C command) {
+    return Attempts.submit(basis, options -> service.apply(user, reference(), command, options));
   }
 
   /** A page records another party's act as a report. */
@@ -96,7 +103,11 @@ record Visit(World world, Plot plot, TenantUser user, CaseView view, Task task) 
   }
 
   Visit reloaded() {
-    return new Visit(world, plot, user, world.openCase(user, reference()), task);
+    return by(user);
+  }
+
+  Visit by(TenantUser other) {
+    return new Visit(world, plot, other, world.openCase(other, reference()), task);
   }
 
   /** Returns the same visit, moved on to a step that the task's page links to. */

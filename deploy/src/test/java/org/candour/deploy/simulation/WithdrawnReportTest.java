@@ -26,7 +26,7 @@ class WithdrawnReportTest {
   void says_so_and_is_notified_to_the_national_panel() throws Exception {
     try (InstallationFixture installation = InstallationFixture.create()) {
       World world = World.open(installation, new Policy("kent", false), 1);
-      TenantUser manager = world.cast().manager();
+      TenantUser manager = world.manager();
       FigureChecks figures = new FigureChecks(world);
       Simulation simulation = new Simulation(world, Observer.NONE);
       String reference =
@@ -38,16 +38,10 @@ class WithdrawnReportTest {
       world.clock().advance(Duration.ofDays(3));
 
       Attempts.submit(
-          options ->
-              world
-                  .services()
-                  .publications()
-                  .execute(
-                      manager,
-                      reference,
-                      new PublicationCommand.WithdrawRelease(
-                          before.review(), "published", true, Answers.TEXT),
-                      options));
+          world.services().publications()::execute,
+          manager,
+          reference,
+          new PublicationCommand.WithdrawRelease(before.review(), "published", true, Answers.TEXT));
 
       assertThat(CaseState.read(world, reference).current())
           .map(Task::step)

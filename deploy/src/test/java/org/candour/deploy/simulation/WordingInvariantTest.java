@@ -100,7 +100,6 @@ class WordingInvariantTest {
   private static void requestAccess(World world, String reference) {
     TenantUser colleague =
         world.cast().user(world.cast().addContact(world.cast().agencies().get(0)));
-    Attempts.submit(
-        options -> world.casework().access().requestAccess(colleague, reference, REASON, options));
+    Attempts.submit(world.casework().access()::requestAccess, colleague, reference, REASON);
   }
 }
