@@ -2,20 +2,21 @@ package org.candour.deploy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
-import static org.candour.deploy.admin.PolicyEditingFixture.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.childReferral;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.nameAgency;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AgencyCommand;
-import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CaseMigrationCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PolicyDraftCommand;
@@ -28,8 +29,8 @@ import org.candour.application.policy.casemigration.DryRunExecutor;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.review.OrganisationMerge;
+import org.candour.deploy.fixture.CaseworkFixture;
 import org.candour.domain.body.appointment.WorksFor;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.StepDeadline;
@@ -55,45 +56,22 @@ class AgencyMergerTest {
         limits: [{ rule: NS-G-02, within: 15 working days, of: referral }]
       """;
 
-  private static List<StepDeadline> owed(Casework casework, String reference) {
-    return casework.cases().view(AUTHOR, reference).orElseThrow().assessment().open().stream()
+  private static List<StepDeadline> owed(CaseworkFixture office, String reference) {
+    return office.view(AUTHOR, reference).assessment().open().stream()
         .filter(due -> due.step().equals(STEP) && due.agency().equals(Optional.of("schools")))
         .toList();
   }
 
-  private static void appoint(Casework casework, TenantUser user, String agency) {
+  private static void appoint(CaseworkFixture office, TenantUser user, String agency) {
     PersonId person = user.person();
-    done(
-        casework
-            .people()
-            .execute(
-                AUTHOR,
-                new PersonCommand.NamePerson(person, person.value()),
-                CommandOptions.now()));
-    done(
-        casework
-            .people()
-            .execute(
-                AUTHOR,
-                new AppointmentCommand.Appoint(
-                    person, agency, new WorksFor(agency), TODAY, Optional.empty(), Map.of()),
-                CommandOptions.now()));
+    office.onPeople(AUTHOR, new PersonCommand.NamePerson(person, person.value()));
+    office.appoint(AUTHOR, person, agency, new WorksFor(agency), TODAY);
   }
 
-  private static String referAndAskSchools(Casework casework) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid-review", "council", Map.of("child-name", new Value.Text("Nia Alder")), Map.of());
-    String reference =
-        done(casework.cases().refer(AUTHOR, referral, CommandOptions.now())).reference();
-    done(
-        casework
-            .cases()
-            .execute(
-                AUTHOR,
-                reference,
-                new AgencyCommand.NameAgencies("review-1", Set.of("schools")),
-                CommandOptions.now()));
+  private static String referAndAskSchools(CaseworkFixture office) {
+    ReferralCommand.Refer referral = childReferral("rapid-review", "Nia Alder");
+    String reference = office.refer(AUTHOR, referral).reference();
+    office.onCase(AUTHOR, reference, nameAgency("schools"));
     return reference;
   }
 
@@ -115,9 +93,9 @@ class AgencyMergerTest {
           PolicyEditingFixture.begun(
               own, NORTHSHIRE.value(), PolicyEditingFixture.smallPolicy() + RETURNS.indent(6));
       Casework casework = office.casework();
-      appoint(casework, HOSPITAL, "hospitals");
-      appoint(casework, SCHOOL, "schools");
-      String reference = referAndAskSchools(casework);
+      appoint(office, HOSPITAL, "hospitals");
+      appoint(office, SCHOOL, "schools");
+      String reference = referAndAskSchools(office);
       int version = publishMerger(office);
       assertThat(
               casework
@@ -126,10 +104,11 @@ class AgencyMergerTest {
                       AUTHOR,
                       reference,
                       new AccessCommand.TakePart(HOSPITAL.person(), "schools", true),
-                      CommandOptions.now()))
+                      NOW))
           .isInstanceOf(Outcome.Refused.class);
 
-      casework = office.later(1).casework();
+      office = office.later(1);
+      casework = office.casework();
       casework.trials().begin(AUTHOR, version);
       new DryRunExecutor(
               own.store(),
@@ -143,27 +122,16 @@ class AgencyMergerTest {
       done(
           casework
               .moves()
-              .begin(
-                  AUTHOR,
-                  new CaseMigrationCommand.MoveCases(version, List.of(reference)),
-                  CommandOptions.now()));
+              .begin(AUTHOR, new CaseMigrationCommand.MoveCases(version, List.of(reference)), NOW));
       casework.moves().migrateNextBatch(AUTHOR.partnership(), 10);
 
-      assertThat(owed(casework, reference))
+      assertThat(owed(office, reference))
           .isNotEmpty()
           .allMatch(due -> due.responsiblePartyName().startsWith("Hospitals (formerly"));
-      assertThat(casework.cases().view(SCHOOL, reference).orElseThrow().caller().agencies())
-          .contains("hospitals");
-      done(
-          casework
-              .access()
-              .execute(
-                  AUTHOR,
-                  reference,
-                  new AccessCommand.TakePart(HOSPITAL.person(), "schools", true),
-                  CommandOptions.now()));
-      assertThat(casework.returns().agency(HOSPITAL, reference, "review-1", STEP))
-          .contains("schools");
+      assertThat(office.view(SCHOOL, reference).caller().agencies()).contains("hospitals");
+      office.onAccess(
+          AUTHOR, reference, new AccessCommand.TakePart(HOSPITAL.person(), "schools", true));
+      assertThat(casework.returns().agency(HOSPITAL, reference, REVIEW, STEP)).contains("schools");
       done(
           casework
               .returns()
@@ -171,18 +139,18 @@ class AgencyMergerTest {
                   HOSPITAL,
                   reference,
                   new ReturnCommand.SendReturn(
-                      "review-1",
+                      REVIEW,
                       STEP,
                       "schools",
                       Optional.empty(),
-                      Map.of("what-is-known", new Value.Text("Two visits.")),
+                      Map.of("what-is-known", words("Two visits.")),
                       casework
                           .returns()
-                          .view(HOSPITAL, new ReturnLocator(reference, "review-1", STEP, "schools"))
+                          .view(HOSPITAL, new ReturnLocator(reference, REVIEW, STEP, "schools"))
                           .orElseThrow()
                           .seen()),
-                  CommandOptions.now()));
-      assertThat(owed(casework, reference)).isEmpty();
+                  NOW));
+      assertThat(owed(office, reference)).isEmpty();
     }
   }
 }

@@ -1,8 +1,10 @@
 package org.candour.deploy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.kentReferral;
+import static org.candour.deploy.fixture.Values.textFile;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,8 +28,6 @@ import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.records.audittrail.TreeHeadSigner;
@@ -40,7 +40,6 @@ import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 import org.candour.deploy.settings.TreeHeadSettings;
 import org.candour.deploy.tools.ApplicationEntryPoint;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.SigningKey;
@@ -88,24 +87,9 @@ final class BucketInstallation implements AutoCloseable {
   String openCase() throws Exception {
     FileSettings.fromSettings(settings(Map.of()), installation.home());
     Path headsKey = TreeHeadSettings.fromSettings(settings(Map.of()), installation.home()).key();
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(
-            installation.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
-    provisioner.open(KENT);
-    provisioner.appoint(
-        KENT,
-        List.of(
-            InitialAppointment.ofPost(
-                UNIT.person(), "Hannah", "county-council", "partnership-manager")));
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid-review",
-            "county-council",
-            Map.of("panel-notified", new Value.YesNo(true), "child-name", new Value.Text(CHILD)),
-            Map.of(
-                "national-reference", new Value.Text("N-1"),
-                "initial-assessment", new Value.Text("Seen.")));
-    CaseView view = done(installation.at(NOW).cases().refer(UNIT, referral, CommandOptions.now()));
+    installation.provisionKent(NOW, "Hannah");
+
+    CaseView view = installation.actingAt(NOW).refer(UNIT, kentReferral(CHILD));
     new TreeHeadSigner(
             installation.store(),
             SigningKey.ofPem(Files.readString(headsKey)),
@@ -113,13 +97,6 @@ final class BucketInstallation implements AutoCloseable {
             InstantSource.fixed(NOW))
         .signIfChanged(KENT);
     return view.reference();
-  }
-
-  static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
   }
 
   Path filesKey() {
@@ -148,9 +125,7 @@ final class BucketInstallation implements AutoCloseable {
 
   /** Attaches a text and returns the file's id. */
   String attach(String reference, String text) throws IOException {
-    IncomingFile file =
-        new IncomingFile(
-            "note.txt", new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    IncomingFile file = textFile("note.txt", text);
     FileView attached =
         done(
             files()

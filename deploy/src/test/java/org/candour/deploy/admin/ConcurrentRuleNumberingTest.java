@@ -12,8 +12,7 @@ import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlLayout;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,17 +25,7 @@ class ConcurrentRuleNumberingTest {
   private static final String PANEL = "bodies.learning-and-improvement-panel.quorum";
   private static final String BOARD = "bodies.safeguarding-board.quorum";
 
-  private static InstallationFixture own;
-
-  @BeforeAll
-  static void start() throws Exception {
-    own = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    own.close();
-  }
+  @AutoClose private static final InstallationFixture own = InstallationFixture.create();
 
   private static PolicyEditingFixture office() {
     return PolicyEditingFixture.open(

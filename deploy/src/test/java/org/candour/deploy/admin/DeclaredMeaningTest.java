@@ -2,12 +2,14 @@ package org.candour.deploy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
-import static org.candour.deploy.admin.PolicyEditingFixture.done;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Values.YES;
+import static org.candour.deploy.fixture.Values.choice;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.deploy.PreviousRelease;
@@ -55,27 +57,14 @@ class DeclaredMeaningTest {
       PolicyEditingFixture office = PolicyEditingFixture.begunEarlier(own, "northshire");
       assertThat(tasks(office, "Confirm the meaning of")).isZero();
       assertThat(tasks(office, "Fix your policy")).isOne();
-      assertThat(PolicyEditingFixture.refused(office.sent(office.renamed(), TODAY)))
-          .contains("leads to no work");
+      assertRefused(office.sent(office.renamed(), TODAY), "leads to no work");
       office.approved(
           office.changed(ANN, office.begunWithoutGap(), "\nfacts:\n", "$0  " + FACT + " }\n"),
           TODAY);
       Map<String, Value> facts =
-          Map.of(
-              "enw",
-              new Value.Text("Carys Puw"),
-              "abuse",
-              new Value.Choice("suspected"),
-              "died",
-              new Value.YesNo(true));
-      done(
-          office
-              .casework()
-              .cases()
-              .refer(
-                  office.user(ANN),
-                  new ReferralCommand.Refer("rapid-review", "council", facts, Map.of()),
-                  CommandOptions.now()));
+          Map.of("enw", words("Carys Puw"), "abuse", choice("suspected"), "died", YES);
+      office.refer(
+          office.user(ANN), new ReferralCommand.Refer("rapid-review", "council", facts, Map.of()));
 
       assertThat(tasks(office, "Confirm the meaning of")).isEqualTo(1);
       assertThat(tasks(office, "Fix your policy")).isZero();

@@ -19,8 +19,8 @@ import org.candour.deploy.settings.FileSettings;
 import org.candour.persistence.backup.BucketMark;
 import org.candour.persistence.s3.S3ChunkStore;
 import org.candour.proof.ByteString;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +36,7 @@ class EncryptedBackupTest {
   private static final Map<String, String> AS_SET = Map.of();
   private static final Map<String, byte[]> OBJECTS = new TreeMap<>();
 
-  private static BucketInstallation live;
+  @AutoClose private static BucketInstallation live;
   private static String reference;
   private static String file;
   private static Path key;
@@ -67,11 +67,6 @@ class EncryptedBackupTest {
     live.bucket.beforeEachRequest = () -> {};
     live.bucket.objects.clear();
     live.bucket.objects.putAll(OBJECTS);
-  }
-
-  @AfterAll
-  static void stop() {
-    live.close();
   }
 
   private static Path newPath() {

@@ -26,7 +26,7 @@ import org.candour.application.policy.calendar.DeadlineRecalculator;
 import org.candour.deploy.admin.BucketInstallation.Run;
 import org.candour.deploy.settings.FileSettings;
 import org.candour.proof.ByteString;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class FilesKeyReplacementTest {
   private static final String NOTE = "A note.";
 
-  private BucketInstallation live;
+  @AutoClose private BucketInstallation live;
   private String reference;
   private String file;
   private String oldKey;
@@ -50,11 +50,6 @@ class FilesKeyReplacementTest {
     file = live.attach(reference, NOTE);
     oldKey = Files.readString(live.filesKey());
     next = Path.of(live.filesKey() + ".next");
-  }
-
-  @AfterEach
-  void stop() {
-    live.close();
   }
 
   private Run replace() {
@@ -92,13 +87,7 @@ class FilesKeyReplacementTest {
                 NOW,
                 Optional.empty())
             .withRotatedSecret(webhookCipher("secret").encrypt(second), NOW);
-    live.installation
-        .store()
-        .inTransaction(
-            tx -> {
-              tx.repository(WebhookRepository.class).put(KENT, webhook);
-              return true;
-            });
+    live.installation.write(tx -> tx.repository(WebhookRepository.class).put(KENT, webhook));
     Path backup = live.home.resolve("backup");
     live.backUp(backup, Map.of()).expect(0);
 

@@ -4,14 +4,13 @@ import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
 import static org.candour.deploy.admin.PolicyEditingFixture.CAT;
 import static org.candour.deploy.admin.PolicyEditingFixture.FIRST_NAME;
-import static org.candour.deploy.admin.PolicyEditingFixture.done;
-import static org.candour.deploy.admin.PolicyEditingFixture.refused;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -20,21 +19,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
-import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.policy.ChangedSentence;
-import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.InheritedChanges;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.tenancy.PersonId;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,17 +41,7 @@ class FutureVersionsTest {
   private static final LocalDate FEBRUARY = LocalDate.of(2027, 2, 1);
   private static final LocalDate MARCH = LocalDate.of(2027, 3, 1);
 
-  private static InstallationFixture own;
-
-  @BeforeAll
-  static void start() throws Exception {
-    own = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    own.close();
-  }
+  @AutoClose private static final InstallationFixture own = InstallationFixture.create();
 
   private static VersionView schools(PolicyEditingFixture office) {
     return office.approved(
@@ -82,7 +67,7 @@ class FutureVersionsTest {
     assertEquals(
         List.of(hospitals.version()), before.stream().map(InheritedChanges::version).toList());
     assertEquals(Optional.empty(), office.versions().inheritedChanges(office.user(BEN), hospitals));
-    assertEquals(List.of(), toLookAt(office.versions().queries(), office.user(BEN)));
+    assertEquals(List.of(), toLookAt(office, BEN));
 
     office.withdrawn(schools);
     InheritedChanges kept =
@@ -93,14 +78,9 @@ class FutureVersionsTest {
     assertEquals(before, List.of(kept));
     assertEquals(1, kept.changes().size(), kept::toString);
     assertTrue(kept.changes().get(0).is().contains("All schools"), kept::toString);
-    assertEquals(
-        List.of(kept), toLookAt(office.versions().queries(), office.user(BEN)), "who approved it");
-    assertEquals(
-        List.of(),
-        toLookAt(office.versions().queries(), office.user(CAT)),
-        "who had no part in it");
-    assertEquals(
-        List.of(), toLookAt(office.later(90).versions().queries(), office.user(BEN)), "in force");
+    assertEquals(List.of(kept), toLookAt(office, BEN), "who approved it");
+    assertEquals(List.of(), toLookAt(office, CAT), "who had no part in it");
+    assertEquals(List.of(), toLookAt(office.later(90), BEN), "in force");
   }
 
   @Test
@@ -176,8 +156,9 @@ class FutureVersionsTest {
     PolicyEditingFixture office = PolicyEditingFixture.small(own, "midshire");
     VersionView schools = schools(office);
     DraftView draft = hospitals(office, schools.version());
-    String early = refused(office.sent(draft, LocalDate.of(2027, 1, 4)));
-    assertTrue(early.contains("includes the changes in version " + schools.version()), early);
+    assertRefused(
+        office.sent(draft, LocalDate.of(2027, 1, 4)),
+        "includes the changes in version " + schools.version());
     DraftView urgent = hospitals(office, office.inForce());
     assertTrue(urgent.newer());
     done(office.sent(urgent, LocalDate.of(2027, 1, 4)));
@@ -195,9 +176,9 @@ class FutureVersionsTest {
     LocalDate between = LocalDate.of(2027, 2, 15);
 
     DraftView draft = office.changed(ANN, office.begun(first), FIRST_NAME, "$1New $2");
-    String lacks = refused(office.sent(draft, between));
-    assertTrue(
-        lacks.contains("does not include the changes in version " + february.version()), lacks);
+    assertRefused(
+        office.sent(draft, between),
+        "does not include the changes in version " + february.version());
     PolicyDraftCommand.UpdateDraftTo update =
         new PolicyDraftCommand.UpdateDraftTo(
             draft.draft().id(), Optional.empty(), february.version());
@@ -214,8 +195,7 @@ class FutureVersionsTest {
     DraftView bens =
         office.changed(BEN, office.begun(office.inForce()), "name: Hospitals", "name: Trusts");
     VersionView first = done(office.sent(bens, FEBRUARY));
-    String self = refused(office.version(BEN, approval(first)));
-    assertTrue(self.contains("a version that you helped to write"), self);
+    assertRefused(office.approve(BEN, first), "a version that you helped to write");
     done(
         office.version(
             CAT,
@@ -225,22 +205,15 @@ class FutureVersionsTest {
     VersionView second = done(office.sent(office.renamed(), FEBRUARY));
     assertEquals(first.version(), second.version());
     assertTrue(office.versions().find(office.user(BEN), second.version()).orElseThrow().approves());
-    assertEquals(Status.SCHEDULED, done(office.version(BEN, approval(second))).status());
+    assertEquals(Status.SCHEDULED, done(office.approve(BEN, second)).status());
   }
 
   /** Returns the emails sent a few minutes later, as text by recipient. */
   private static Map<String, String> mails(PolicyEditingFixture office) {
-    MailOutbox outbox =
-        new MailOutbox(
-            own.store(),
-            new ReferenceDataCache(InstallationFixture.TEXTS),
-            InstantSource.fixed(office.now().plus(Duration.ofMinutes(5))));
+    TestNode later = new TestNode(own, office.now().plus(Duration.ofMinutes(5)));
     Map<String, String> mails = new TreeMap<>();
-    for (Optional<RenderedMail> next = outbox.next(office.partnership());
-        next.isPresent();
-        next = outbox.next(office.partnership())) {
-      mails.put(next.get().person().value(), next.get().items().toString());
-      outbox.markSent(next.get());
+    for (RenderedMail mail : later.mail(office.partnership())) {
+      mails.put(mail.person().value(), mail.items().toString());
     }
     return mails;
   }
@@ -248,23 +221,16 @@ class FutureVersionsTest {
   @Test
   void are_announced_by_mail_to_their_approvers_and_authors() {
     PolicyEditingFixture office = PolicyEditingFixture.small(own, "downshire");
-    own.store()
-        .inTransaction(
-            tx -> {
-              for (PersonId person : List.of(ANN, BEN, CAT)) {
-                Optional<String> address = Optional.of(person.value() + "@example.org");
-                tx.appointments()
-                    .upsertPerson(office.partnership(), new PersonRow(person, "Somebody", address));
-              }
-              return office;
-            });
+    for (PersonId person : List.of(ANN, BEN, CAT)) {
+      office.setEmail(office.user(ANN), person, person.value(), person.value() + "@example.org");
+    }
     DraftView draft =
         office.changed(ANN, office.begun(office.inForce()), "Schools and colleges", "All schools");
     VersionView schools = done(office.sent(draft, FEBRUARY));
     Map<String, String> waits = mails(office);
     assertEquals(Set.of("ben", "cat"), waits.keySet());
     assertTrue(waits.get("ben").contains("needs your approval"), waits::toString);
-    done(office.version(BEN, approval(schools)));
+    done(office.approve(BEN, schools));
 
     office.approved(hospitals(office, schools.version()), MARCH);
     assertEquals(Map.of(), mails(office), "what waits no longer is no news");
@@ -275,13 +241,8 @@ class FutureVersionsTest {
     assertTrue(kept.get("ben").contains("takes effect on 1 March 2027"), kept::toString);
   }
 
-  private static PolicyVersionCommand.ApproveVersion approval(VersionView version) {
-    return new PolicyVersionCommand.ApproveVersion(version.version(), version.sha256());
-  }
-
-  private static List<?> toLookAt(QueryRunner queries, TenantUser user) {
-    return queries
-        .read(user, request -> VersionService.toLookAt(request, queries.cache()))
-        .orElseThrow();
+  private static List<?> toLookAt(PolicyEditingFixture office, PersonId person) {
+    ReferenceDataCache cache = office.versions().queries().cache();
+    return office.read(office.user(person), request -> VersionService.toLookAt(request, cache));
   }
 }

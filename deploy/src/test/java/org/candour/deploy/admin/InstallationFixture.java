@@ -1,38 +1,67 @@
 package org.candour.deploy.admin;
 
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
+
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.people.sandbox.SandboxService;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.TestDatabase;
+import org.candour.deploy.fixture.CaseworkFixture;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.CloseableStore;
 import org.candour.persistence.StandaloneStoreFactory;
+import org.candour.persistence.backup.DatabaseBackup;
+import org.candour.persistence.backup.DatabaseRestore;
+import org.candour.persistence.backup.ServiceStorage;
 import org.candour.proof.ByteString;
 import org.candour.proof.TreeHeadDirectory;
 
@@ -69,8 +98,12 @@ public record InstallationFixture(DataDirectory home, TestDatabase database, Clo
   private static final Map<String, CloseableStore> STORES = new ConcurrentHashMap<>();
 
   /** Creates one without data on the database server that the tests share. */
-  public static InstallationFixture create() throws Exception {
-    return on(TestDatabase.migrated());
+  public static InstallationFixture create() {
+    try {
+      return on(TestDatabase.migrated());
+    } catch (SQLException | StartupException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** Starts one with its own database server, whose commits are durable. For benchmarks. */
@@ -114,6 +147,85 @@ public record InstallationFixture(DataDirectory home, TestDatabase database, Clo
     return new Casework(store, new ReferenceDataCache(TEXTS), InstantSource.fixed(now));
   }
 
+  public CaseworkFixture actingAt(Instant now) {
+    return () -> at(now);
+  }
+
+  public void copyFrom(TestDatabase source, String... partnerships) {
+    try {
+      database.copyFrom(source, List.of(partnerships));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  public void write(Consumer<Store.Tx> work) {
+    store.inTransactionWithRetry(
+        tx -> {
+          work.accept(tx);
+          return true;
+        });
+  }
+
+  /** Runs a statement as the database's owner. */
+  public void execute(String sql) throws SQLException {
+    try (Connection connection = database.connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /** Returns a policy from the tests' resources, as that of this partnership. */
+  public static String policy(String folder, String partnership) {
+    try (InputStream in =
+        InstallationFixture.class.getResourceAsStream("/" + folder + "/framework.yaml")) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+          .replace("partnership: northshire", "partnership: " + partnership);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public void provision(PartnershipId partnership, ByteString policy, Instant now) {
+    write(tx -> TenantProvisioner.open(tx, partnership, TEXTS.framework(policy), policy, now));
+  }
+
+  /** Opens Kent, with these people as its business unit. */
+  public void provisionKent(Instant now, String... names) {
+    PartnershipId kent = new PartnershipId("kent");
+    PartnershipProvisioner provisioner = new TestNode(this, now).provisioner;
+    provisioner.open(kent);
+    provisioner.appoint(kent, holders("county-council", "partnership-manager", names));
+  }
+
+  /** Returns holders of a post. Each one's id is their first name in lower case. */
+  public static List<InitialAppointment> holders(String agency, String post, String... names) {
+    List<InitialAppointment> holders = new ArrayList<>();
+    for (String name : names) {
+      PersonId id = new PersonId(name.split(" ", 2)[0].toLowerCase(Locale.ROOT));
+      holders.add(InitialAppointment.ofPost(id, name, agency, post));
+    }
+    return holders;
+  }
+
+  public void saveHistory(PartnershipId partnership, List<PastReview> reviews) {
+    write(tx -> tx.repository(HistoryRepository.class).save(partnership, reviews));
+  }
+
+  void attach(TenantUser user, String reference, IncomingFile file, Instant now)
+      throws IOException {
+    done(files(now).attach(user, new AttachmentTarget.InCase(reference), file, NOW));
+  }
+
+  /** Returns the text of a case's first file. */
+  String download(TenantUser user, String reference, Instant now) throws IOException {
+    AttachmentTarget target = new AttachmentTarget.InCase(reference);
+    FileView file = files(now).list(user, target).orElseThrow().files().get(0);
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    files(now).open(user, target, file.id()).orElseThrow().writeTo(content);
+    return content.toString(StandardCharsets.UTF_8);
+  }
+
   SandboxService sandboxes(Instant now) {
     InstantSource clock = InstantSource.fixed(now);
     ReferenceDataCache cache = new ReferenceDataCache(TEXTS);
@@ -138,6 +250,19 @@ public record InstallationFixture(DataDirectory home, TestDatabase database, Clo
         new ReferenceDataCache(TEXTS),
         InstantSource.fixed(now),
         FileStorageConfig.of(FileKeys.read(filesKey())));
+  }
+
+  /** Runs the backup command, and returns its exit code. */
+  String backUp(Path folder, String keys, ServiceStorage storage) {
+    DatabaseLogin owner = database.owner();
+    return DatabaseBackup.run(
+        owner.url(), owner.user(), owner.password(), folder.toString(), keys, storage);
+  }
+
+  String restore(Path folder, String keys, ServiceStorage storage) {
+    DatabaseLogin owner = database.owner();
+    return DatabaseRestore.run(
+        owner.url(), owner.user(), owner.password(), folder.toString(), keys, storage, Set.of());
   }
 
   Path filesKey() throws IOException {

@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
 import static org.candour.deploy.admin.PolicyEditingFixture.TODAY;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
 
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.StoredFramework;
-import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyUpdateService.Offer;
 import org.candour.application.policy.VersionView;
@@ -22,8 +22,7 @@ import org.candour.config.BundledFrameworks;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,17 +33,7 @@ class NewerVersionTest {
   private static final PolicyTextService TEXTS = InstallationFixture.TEXTS;
   private static final LocalDate NEXT_DAY = LocalDate.of(2026, 12, 22);
 
-  private static InstallationFixture own;
-
-  @BeforeAll
-  static void start() throws Exception {
-    own = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    own.close();
-  }
+  @AutoClose private static final InstallationFixture own = InstallationFixture.create();
 
   @Test
   void is_what_a_newly_opened_partnership_starts_on() {
@@ -73,7 +62,7 @@ class NewerVersionTest {
     assertThat(offer.update().conflicts()).isEmpty();
     assertThat(begin(dudley, ANN, newest + 1)).isInstanceOf(Outcome.Refused.class);
 
-    DraftView draft = PolicyEditingFixture.done(begin(dudley, ANN, newest));
+    DraftView draft = done(begin(dudley, ANN, newest));
     assertThat(draft.newest().changes()).isEqualTo(offer.changes());
     assertThat(published(dudley)).isEqualTo(before);
 
@@ -94,8 +83,7 @@ class NewerVersionTest {
     VersionView renamed = stockport.approved(stockport.renamed(), NEXT_DAY);
 
     DraftView draft =
-        PolicyEditingFixture.done(
-            begin(stockport, BEN, BundledFrameworks.newestVersion(stockport.partnership())));
+        done(begin(stockport, BEN, BundledFrameworks.newestVersion(stockport.partnership())));
 
     assertThat(draft.base()).isEqualTo(renamed.version());
     assertThat(draft.policy().text()).contains("name: New ", "takes: chronology");
@@ -110,12 +98,7 @@ class NewerVersionTest {
   private static PolicyEditingFixture openedOn(int version, String id, String agency, String post) {
     PartnershipId partnership = new PartnershipId(id);
     ByteString text = ByteString.of(BundledFrameworks.text(partnership, version));
-    own.store()
-        .inTransaction(
-            tx -> {
-              TenantProvisioner.open(tx, partnership, TEXTS.framework(text), text, TODAY);
-              return true;
-            });
+    own.provision(partnership, text, TODAY);
     return PolicyEditingFixture.open(own, id, agency, post);
   }
 
@@ -128,10 +111,7 @@ class NewerVersionTest {
     return office
         .casework()
         .drafts()
-        .execute(
-            office.user(person),
-            new PolicyDraftCommand.BeginWithBundledVersion(version),
-            CommandOptions.now());
+        .execute(office.user(person), new PolicyDraftCommand.BeginWithBundledVersion(version), NOW);
   }
 
   private static List<StoredFramework> published(PolicyEditingFixture office) {

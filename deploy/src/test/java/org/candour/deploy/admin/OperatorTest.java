@@ -1,7 +1,9 @@
 package org.candour.deploy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.YES;
+import static org.candour.deploy.fixture.Values.choice;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -16,9 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
@@ -42,11 +41,10 @@ import org.candour.application.people.admin.ServiceOperators;
 import org.candour.application.people.admin.TenantAdminService;
 import org.candour.application.people.admin.TenantSummary;
 import org.candour.config.published.YamlPolicyTexts;
-import org.candour.domain.criteria.Value;
+import org.candour.deploy.fixture.Concurrently;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,19 +58,8 @@ class OperatorTest {
   private static final PersonId JO = new PersonId("jo");
   private static final ServiceOperators OPERATORS = new ServiceOperators(List.of("robin"));
 
-  private static InstallationFixture own;
-  private static Store store;
-
-  @BeforeAll
-  static void start() throws Exception {
-    own = InstallationFixture.create();
-    store = own.store();
-  }
-
-  @AfterAll
-  static void stop() {
-    own.close();
-  }
+  @AutoClose private static final InstallationFixture own = InstallationFixture.create();
+  private static final Store store = own.store();
 
   private static TenantAdminService service(Instant at) {
     return new OperatorAccessService(OPERATORS, store, TEXTS, InstantSource.fixed(at))
@@ -157,7 +144,7 @@ class OperatorTest {
             new ReferralCommand.Refer(
                 "rapid-review",
                 "council",
-                Map.of("abuse", new Value.Choice("suspected"), "died", new Value.YesNo(true)),
+                Map.of("abuse", choice("suspected"), "died", YES),
                 Map.of()),
             CommandOptions.now());
   }
@@ -219,22 +206,13 @@ class OperatorTest {
   @Test
   void admits_only_one_of_many_concurrent_users_of_a_link() throws Exception {
     IssuedInvitationLink link = done(service(NOW).open(called("Rushmoor Edge")));
-    ExecutorService together = Executors.newFixedThreadPool(4);
-    try {
-      List<Callable<Standing>> all =
-          List.of("a", "b", "c", "d").stream()
-              .<Callable<Standing>>map(person -> () -> join(link, new PersonId(person), NOW))
-              .collect(Collectors.toList());
-      int in = 0;
-      for (Future<Standing> future : together.invokeAll(all)) {
-        in += future.get() == Standing.OPEN ? 1 : 0;
-      }
-      assertEquals(1, in);
-      assertEquals(
-          1, store.inTransaction(tx -> tx.appointments().people(link.partnership())).size());
-    } finally {
-      together.shutdown();
-    }
+
+    List<Callable<Standing>> all =
+        List.of("a", "b", "c", "d").stream()
+            .<Callable<Standing>>map(person -> () -> join(link, new PersonId(person), NOW))
+            .collect(Collectors.toList());
+    assertThat(Concurrently.call(all)).containsOnlyOnce(Standing.OPEN);
+    assertEquals(1, store.inTransaction(tx -> tx.appointments().people(link.partnership())).size());
   }
 
   @Test

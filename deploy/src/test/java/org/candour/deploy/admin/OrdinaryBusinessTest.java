@@ -1,48 +1,40 @@
 package org.candour.deploy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
-import static org.candour.deploy.publication.PublishingCase.refusal;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.agreed;
+import static org.candour.deploy.fixture.Commands.arrival;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.doStep;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Commands.miltonKeynesReferral;
+import static org.candour.deploy.fixture.Commands.recommend;
+import static org.candour.deploy.fixture.Values.textFile;
 import static org.candour.domain.quorum.vote.Ballot.AYE;
 import static org.candour.domain.quorum.vote.Ballot.NO;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.FileView;
-import org.candour.application.cases.files.IncomingFile;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
-import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
 import org.candour.application.common.store.publication.ReleaseRow;
@@ -51,15 +43,11 @@ import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
-import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.reviews.publication.MeetingPublisher;
-import org.candour.application.reviews.publication.PublicPageService;
-import org.candour.application.reviews.publication.PublicationService;
 import org.candour.application.work.search.SearchResults;
-import org.candour.domain.body.AttendanceClass;
-import org.candour.domain.body.MeetingMode;
-import org.candour.domain.criteria.Value;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.quorum.vote.Ballot;
@@ -67,11 +55,9 @@ import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.LondonTime;
-import org.candour.domain.time.OnDate;
 import org.candour.engine.validation.Strictness;
 import org.candour.proof.ByteString;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -84,28 +70,22 @@ import org.junit.jupiter.api.Test;
 class OrdinaryBusinessTest {
 
   private static final PartnershipId MK = new PartnershipId("mk-together");
+  private static final TenantUser CLERK = new TenantUser(MK, new PersonId("clerk"));
   private static final String CSP = "csp";
   private static final List<String> VOTERS =
       List.of("area-commander", "council", "health", "fire", "probation");
   private static final Optional<String> FINANCIAL = Optional.of("financial");
-  private static final ReferenceDataCache CACHE = new ReferenceDataCache(InstallationFixture.TEXTS);
 
-  private static InstallationFixture installation;
-  private static Casework casework;
-  private static AttachmentService files;
-  private static PublicPageService publicPage;
-  private static PublicationService publications;
+  @AutoClose private static final InstallationFixture installation = InstallationFixture.create();
+  private static final TestNode node =
+      new TestNode(installation, Instant.parse("2027-01-04T09:00:00Z"));
+  private static final Casework casework = node.casework;
   private static int year = 2027;
-  private static Instant now = Instant.parse("2027-01-04T09:00:00Z");
 
   private String meeting = "";
 
   @BeforeAll
-  static void open() throws Exception {
-    installation = InstallationFixture.create();
-    InstantSource clock = () -> now;
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, clock);
+  static void open() {
     // Use an early step, because reaching the final report takes a whole review.
     ByteString policy =
         ByteString.utf8(
@@ -116,34 +96,8 @@ class OrdinaryBusinessTest {
                 .replace(
                     "review: domestic-homicide-rapid-review, step: final-report }",
                     "review: child-rapid-review, step: referral-form }"));
-    installation
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              TenantProvisioner.open(
-                  tx, MK, InstallationFixture.TEXTS.framework(policy), policy, now);
-              return true;
-            });
-    provisioner.appoint(MK, List.of(post("clerk", "mkcc", "mk-together-team")));
-    casework = new Casework(installation.store(), CACHE, clock);
-    files =
-        new AttachmentService(
-            installation.store(),
-            CACHE,
-            clock,
-            FileStorageConfig.of(FileKeys.read(installation.filesKey())));
-    publications =
-        new PublicationService(
-            installation.store(),
-            CACHE,
-            () -> now,
-            FileStorageConfig.of(FileKeys.read(installation.filesKey())));
-    publicPage =
-        new PublicPageService(
-            installation.store(),
-            CACHE,
-            clock,
-            FileStorageConfig.of(FileKeys.read(installation.filesKey())));
+    installation.provision(MK, policy, node.clock.instant());
+    node.provisioner.appoint(MK, List.of(post("clerk", "mkcc", "mk-together-team")));
     for (InitialAppointment holder :
         List.of(
             post("chair", "mkcc", "csp-chair"),
@@ -161,31 +115,16 @@ class OrdinaryBusinessTest {
                 Optional.empty(),
                 Optional.empty(),
                 Map.of()))) {
-      done(
-          casework
-              .people()
-              .execute(
-                  user("clerk"),
-                  new PersonCommand.NamePerson(holder.person(), holder.name()),
-                  CommandOptions.now()));
-      done(
-          casework
-              .people()
-              .execute(
-                  user("clerk"), holder.toCommand(LondonTime.dayOf(now)), CommandOptions.now()));
+      node.onPeople(CLERK, new PersonCommand.NamePerson(holder.person(), holder.name()));
+      node.onPeople(CLERK, holder.toCommand(node.clock.today()));
     }
-  }
-
-  @AfterAll
-  static void close() {
-    installation.close();
   }
 
   /** Each test has a year to itself, with a meeting in November. */
   @BeforeEach
   void bookMeeting() {
     year++;
-    now = at("10-01");
+    node.clock.set(at("10-01"));
     meeting = book(CSP, "11-10");
   }
 
@@ -196,7 +135,7 @@ class OrdinaryBusinessTest {
             "Progress against the plan", "Latest strategic assessment", "Domestic homicide reviews")
         .doesNotContain("Agreement of the plan", "Domestic homicide review to be reported");
     assertThat(casework.business().view(user("contact"), CSP, meeting)).isEmpty();
-    assertThat(casework.meetings().view(user("clerk"), CSP, meeting).orElseThrow().maySit())
+    assertThat(casework.meetings().view(CLERK, CSP, meeting).orElseThrow().maySit())
         .filteredOn(person -> !person.seats().isEmpty())
         .hasSize(6);
   }
@@ -215,13 +154,7 @@ class OrdinaryBusinessTest {
         .extracting(BusinessView.Motion::result)
         .containsExactly("Lost", "Carried");
     assertThat(minutes()).contains("Motion: lost", "Against: fire; probation", "all 5");
-    assertThat(
-            refusal(
-                by(
-                    "clerk",
-                    new BusinessCommand.ChangeItem(
-                        grant, "Grant", "", Optional.empty(), true, ""))))
-        .contains("after a vote");
+    assertRefused(change(grant, "Grant", true, ""), "after a vote");
   }
 
   @Test
@@ -236,33 +169,29 @@ class OrdinaryBusinessTest {
   @Test
   void a_motion_needs_words_a_quorum_every_ballot_and_the_clerk_or_chair() {
     String item = add("Priorities", Optional.empty());
-    assertThat(refusal(move(item))).contains("cannot record a decision before");
+    assertRefused(move(item), "cannot record a decision before");
     hold(VOTERS.subList(0, 4));
 
-    assertThat(
-            refusal(
-                by(
-                    "clerk",
-                    new BusinessCommand.PutMotion(
-                        item, " ", votes(AYE, AYE, AYE, AYE), Optional.empty()))))
-        .contains("Enter the wording");
-    assertThat(refusal(move(item, AYE, AYE, AYE))).contains("Record a vote or an abstention");
-    assertThat(
-            refusal(
-                by(
-                    "clerk",
-                    new BusinessCommand.PutMotion(
-                        item, "That.", votes(NO, NO, NO, AYE), Optional.of(true)))))
-        .contains("different result");
-    assertThat(
-            refusal(
-                by(
-                    "fire",
-                    new BusinessCommand.PutMotion(
-                        item, "That.", votes(AYE, AYE, AYE, AYE), Optional.empty()))))
-        .contains("or the chair");
+    assertRefused(
+        by(
+            "clerk",
+            new BusinessCommand.PutMotion(item, " ", votes(AYE, AYE, AYE, AYE), Optional.empty())),
+        "Enter the wording");
+    assertRefused(move(item, AYE, AYE, AYE), "Record a vote or an abstention");
+    assertRefused(
+        by(
+            "clerk",
+            new BusinessCommand.PutMotion(
+                item, "That.", votes(NO, NO, NO, AYE), Optional.of(true))),
+        "different result");
+    assertRefused(
+        by(
+            "fire",
+            new BusinessCommand.PutMotion(
+                item, "That.", votes(AYE, AYE, AYE, AYE), Optional.empty())),
+        "or the chair");
     done(by("fire", new BusinessCommand.DeclareItemInterest(item, new PersonId("fire"))));
-    assertThat(refusal(move(item, AYE, AYE, AYE))).contains("Not quorate");
+    assertRefused(move(item, AYE, AYE, AYE), "Not quorate");
   }
 
   @Test
@@ -303,21 +232,13 @@ class OrdinaryBusinessTest {
     String cancelled = book(CSP, "12-01");
     meeting = book(CSP, "12-15");
     assertThat(titles(view())).doesNotContain("Lighting");
-    done(
-        casework
-            .meetings()
-            .execute(
-                user("clerk"),
-                CSP,
-                cancelled,
-                new ScheduleCommand.CallOffMeeting("Snow."),
-                CommandOptions.now()));
+    node.atMeeting(CLERK, CSP, cancelled, new ScheduleCommand.CallOffMeeting("Snow."));
 
     assertThat(item(view(), item).origin()).startsWith("Carried over from");
-    assertThat(files.list(user("health"), papers(item)).orElseThrow().files())
+    assertThat(node.attachments.list(user("health"), papers(item)).orElseThrow().files())
         .extracting(FileView::name)
         .containsExactly("Survey.txt");
-    assertThat(files.list(user("contact"), papers(item))).isEmpty();
+    assertThat(node.attachments.list(user("contact"), papers(item))).isEmpty();
     assertThat(attach("contact", item, "Other.txt")).isInstanceOf(Outcome.NotFound.class);
   }
 
@@ -325,13 +246,11 @@ class OrdinaryBusinessTest {
   void an_item_is_referred_or_raised_onto_another_bodys_next_agenda() {
     String item = add("Exploitation", Optional.empty());
     hold(VOTERS);
-    assertThat(
-            refusal(
-                by(
-                    "clerk",
-                    new BusinessCommand.CloseItem(
-                        item, ItemOutcome.REFERRED, Optional.of(CSP), ""))))
-        .contains("Select the group");
+    assertRefused(
+        by(
+            "clerk",
+            new BusinessCommand.CloseItem(item, ItemOutcome.REFERRED, Optional.of(CSP), "")),
+        "Select the group");
     done(
         by(
             "clerk",
@@ -340,14 +259,11 @@ class OrdinaryBusinessTest {
     BusinessCommand.AddItem need =
         new BusinessCommand.AddItem(
             "Training on neglect", "", Optional.empty(), false, "", Optional.empty());
-    done(casework.business().raise(user("reviewer"), "mktsp", need, CommandOptions.now()));
-    assertThat(
-            refusal(
-                casework.business().raise(user("contact"), "mktsp", need, CommandOptions.now())))
-        .contains("Only members");
+    done(casework.business().raise(user("reviewer"), "mktsp", need, NOW));
+    assertRefused(casework.business().raise(user("contact"), "mktsp", need, NOW), "Only members");
 
     BusinessView board =
-        casework.business().view(user("clerk"), "mktsp", book("mktsp", "12-01")).orElseThrow();
+        casework.business().view(CLERK, "mktsp", book("mktsp", "12-01")).orElseThrow();
     assertThat(titles(board))
         .containsSubsequence("Training and workforce", "Exploitation", "Training on neglect");
     assertThat(board.items())
@@ -359,17 +275,9 @@ class OrdinaryBusinessTest {
     BusinessCommand remove =
         new BusinessCommand.CloseItem(
             board.items().get(0).item().id(), ItemOutcome.REMOVED, Optional.empty(), "No time.");
-    assertThat(
-            refusal(
-                casework
-                    .business()
-                    .execute(
-                        user("clerk"),
-                        "mktsp",
-                        board.meeting().meeting(),
-                        remove,
-                        CommandOptions.now())))
-        .contains("The policy puts");
+    assertRefused(
+        casework.business().execute(CLERK, "mktsp", board.meeting().meeting(), remove, NOW),
+        "The policy puts");
   }
 
   @Test
@@ -383,48 +291,18 @@ class OrdinaryBusinessTest {
             .item()
             .id();
 
-    assertThat(
-            refusal(
-                by(
-                    "clerk",
-                    new BusinessCommand.AddItem(
-                        "Operation", "", Optional.empty(), false, "", Optional.empty()))))
-        .contains("why the item is exempt");
-    assertThat(
-            refusal(
-                by(
-                    "clerk",
-                    new BusinessCommand.AddItem(
-                        "Case", "", Optional.empty(), true, "", Optional.of(reference)))))
-        .contains("about a case");
-    assertThat(
-            refusal(
-                by(
-                    "fire",
-                    new BusinessCommand.AddItem(
-                        "Case", "", Optional.empty(), false, "", Optional.of(reference)))))
-        .contains("that you have access to");
-    assertThat(
-            refusal(
-                by(
-                    "clerk",
-                    new BusinessCommand.ChangeItem(
-                        standing, "Reviews", "", Optional.empty(), true, ""))))
-        .contains("makes this item exempt");
-
-    done(
+    assertRefused(
         by(
             "clerk",
             new BusinessCommand.AddItem(
-                "Case", "", Optional.empty(), false, "", Optional.of(reference))));
-    done(
-        casework
-            .access()
-            .execute(
-                user("clerk"),
-                reference,
-                new AccessCommand.DeclareConflict(new PersonId("fire"), "A neighbour."),
-                CommandOptions.now()));
+                "Operation", "", Optional.empty(), false, "", Optional.empty())),
+        "why the item is exempt");
+    assertRefused(by("clerk", itemAbout(reference, true)), "about a case");
+    assertRefused(by("fire", itemAbout(reference, false)), "that you have access to");
+    assertRefused(change(standing, "Reviews", true, ""), "makes this item exempt");
+
+    done(by("clerk", itemAbout(reference, false)));
+    node.declareConflict(CLERK, reference, new PersonId("fire"));
     assertThat(titles(casework.business().view(user("health"), CSP, meeting).orElseThrow()))
         .contains("Case: " + reference);
     assertThat(casework.cases().view(user("health"), reference)).isEmpty();
@@ -439,18 +317,19 @@ class OrdinaryBusinessTest {
             .questions()
             .get(0)
             .sequence();
-    assertThat(refusal(by("clerk", new BusinessCommand.SetStream("http://video.example.org"))))
-        .contains("https://");
+    assertRefused(
+        by("clerk", new BusinessCommand.SetStream("http://video.example.org")), "https://");
     assertThat(
             done(by("clerk", new BusinessCommand.SetStream("https://video.example.org"))).stream())
         .isPresent();
     hold(VOTERS);
 
-    assertThat(refusal(by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "And?"))))
-        .contains("before the meeting starts");
+    assertRefused(
+        by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "And?")),
+        "before the meeting starts");
     done(by("clerk", new BusinessCommand.AnswerQuestion(sequence, "Because.")));
     assertThat(minutes()).contains("Question from Pat Orr", "Response: Because.");
-    assertThat(casework.lists().search(user("clerk"), "Pat Orr", 1).meetings().rows())
+    assertThat(casework.lists().search(CLERK, "Pat Orr", 1).meetings().rows())
         .extracting(SearchResults.MeetingMatch::meeting)
         .contains(meeting);
   }
@@ -488,17 +367,12 @@ class OrdinaryBusinessTest {
     String secret = add("Operation", Optional.empty());
     done(attach("clerk", open, "Budget.txt"));
     done(attach("clerk", secret, "Targets.txt"));
-    done(
-        by(
-            "clerk",
-            new BusinessCommand.ChangeItem(
-                secret, "Operation", "", Optional.empty(), false, "Crime.")));
+    done(change(secret, "Operation", false, "Crime."));
     done(by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "Why wardens?")));
-    String id =
-        casework.business().preview(user("clerk"), CSP, meeting).orElseThrow().release().id();
-    done(publicPage.turn(user("clerk"), true));
-    assertThat(publicPage.release(MK, id).orElseThrow().releases()).isEmpty();
-    assertThat(refusal(publish("chair", Strictness.PARTIAL))).contains("Only the business unit");
+    String id = casework.business().preview(CLERK, CSP, meeting).orElseThrow().release().id();
+    done(node.publicPage.turn(CLERK, true));
+    assertThat(node.publicPage.release(MK, id).orElseThrow().releases()).isEmpty();
+    assertRefused(publish("chair", Strictness.PARTIAL), "Only the business unit");
 
     done(publish("clerk", Strictness.PARTIAL));
     add("Late item", Optional.empty());
@@ -508,7 +382,7 @@ class OrdinaryBusinessTest {
     assertThat(published(id).files())
         .extracting(ReleaseRow.PublicFile::label)
         .containsExactly("Wardens");
-    assertThat(publicPage.site(MK).orElseThrow().releases())
+    assertThat(node.publicPage.site(MK).orElseThrow().releases())
         .extracting(ReleaseRow::id)
         .contains(id);
 
@@ -518,7 +392,7 @@ class OrdinaryBusinessTest {
       String tag =
           casework
               .minutes()
-              .view(user("clerk"), CSP, meeting, Optional.empty())
+              .view(CLERK, CSP, meeting, Optional.empty())
               .orElseThrow()
               .part(item)
               .orElseThrow()
@@ -541,11 +415,7 @@ class OrdinaryBusinessTest {
         .contains("A lively debate.", "Motion carried", "Against: Fire and rescue; Probation")
         .doesNotContain("Private words");
 
-    done(
-        by(
-            "clerk",
-            new BusinessCommand.ChangeItem(
-                open, "Wardens", "", Optional.empty(), false, "A mistake.")));
+    done(change(open, "Wardens", false, "A mistake."));
     assertThat(published(id).toString()).doesNotContain("Wardens", "lively");
     done(by("clerk", new BusinessCommand.PublishMeeting(false)));
     assertThat(published(id).withdrawn()).isTrue();
@@ -569,10 +439,7 @@ class OrdinaryBusinessTest {
   @Test
   void a_listed_step_puts_its_case_on_the_next_agenda() {
     String reference = refer();
-    onCase(
-        reference,
-        new ProgressCommand.DoStep(
-            "review-1", "referral-form", Optional.empty(), Optional.empty(), Map.of()));
+    onCase(reference, doStep("referral-form"));
 
     assertThat(view().agenda())
         .filteredOn(
@@ -586,31 +453,9 @@ class OrdinaryBusinessTest {
   @Test
   void unchanged_practice_returns_to_the_body_that_reconsiders_it() {
     String reference = refer();
-    LocalDate today = LondonTime.dayOf(now);
-    onCase(
-        reference,
-        new ActionCommand.AgreeActions(
-            "review-1",
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of("Share sooner."),
-            List.of(
-                new ActionCommand.AgreeActions.Agreed(
-                    "Ring.",
-                    "tvp",
-                    Optional.empty(),
-                    today,
-                    Optional.of("Calls made."),
-                    Optional.empty()))));
-    done(
-        casework
-            .actions()
-            .report(
-                user("clerk"),
-                reference,
-                new ActionReportCommand.ReportAction(
-                    "action-1", ActionPlanEvent.ActionReported.Progress.DONE, "Done."),
-                CommandOptions.now()));
+    LocalDate today = node.clock.today();
+    onCase(reference, recommend("Share sooner.", agreed("Ring.", "tvp", today)));
+    node.reportAction(CLERK, reference, "action-1", Progress.DONE, "Done.");
     onCase(reference, new ActionCommand.AnswerAction("action-1", true, Optional.empty()));
     onCase(
         reference,
@@ -624,26 +469,15 @@ class OrdinaryBusinessTest {
         .extracting(UpcomingBusiness.Line::title)
         .containsExactly("Practice unchanged after recommendation 1");
 
-    CaseView view = casework.cases().view(user("clerk"), reference).orElseThrow();
+    CaseView view = node.view(CLERK, reference);
     assertThat(view.history())
         .flatExtracting(entry -> entry.verdict().marks())
         .extracting(EntryFlag::says)
         .contains("Signed off by the person who recorded the last update.");
     long check = view.history().get(view.history().size() - 1).sequence();
     assertThat(view.history().toString()).contains("No calls.");
-    done(
-        casework
-            .cases()
-            .execute(
-                user("clerk"),
-                reference,
-                new ErasureCommand.Erase(
-                    List.of(
-                        new ErasureCommand.Erase.Answer(
-                            check, ActionPlanEvent.ImpactChecked.EVIDENCE)),
-                    "It names a family."),
-                CommandOptions.now().withVersionTag(view.tag())));
-    CaseView erased = casework.cases().view(user("clerk"), reference).orElseThrow();
+    node.onCase(CLERK, reference, erasure(check, ActionPlanEvent.ImpactChecked.EVIDENCE));
+    CaseView erased = node.view(CLERK, reference);
     assertThat(erased.history().toString()).doesNotContain("No calls.");
     assertThat(erased.assessment().plan().toString())
         .contains("UNCHANGED")
@@ -651,38 +485,38 @@ class OrdinaryBusinessTest {
   }
 
   private MeetingPublisher publisher(String person) {
-    return publications.ofMeeting(user(person), CSP, meeting);
+    return node.publications.ofMeeting(user(person), CSP, meeting);
   }
 
   private Outcome<BusinessView> submit(String checker, String reason) {
     return publisher("clerk")
         .execute(
             new BusinessCommand.SubmitMeeting(Optional.of(new PersonId(checker)), reason, true),
-            CommandOptions.now());
+            NOW);
   }
 
   private Outcome<BusinessView> publish(String person, Strictness strictness) {
     return publisher(person)
-        .execute(new BusinessCommand.PublishMeeting(true), CommandOptions.now().with(strictness));
+        .execute(new BusinessCommand.PublishMeeting(true), NOW.with(strictness));
   }
 
   @Test
   void the_public_part_takes_a_reason_for_each_match_and_a_second_person() {
-    assertThat(refusal(publish("clerk", Strictness.FULL))).contains("A second person");
+    assertRefused(publish("clerk", Strictness.FULL), "A second person");
     add("What we learned from " + refer(), Optional.empty());
     assertThat(publisher("clerk").view().orElseThrow().search().matches()).isOne();
     assertThat(publisher("chair").view()).isEmpty();
-    assertThat(refusal(publish("clerk", Strictness.LENIENT))).contains("found details");
-    assertThat(refusal(submit("clerk", "It is in the news."))).contains("another member");
-    assertThat(refusal(submit("contact", "It is in the news."))).contains("another member");
-    assertThat(refusal(submit("fire", ""))).contains("why the details");
+    assertRefused(publish("clerk", Strictness.LENIENT), "found details");
+    assertRefused(submit("clerk", "It is in the news."), "another member");
+    assertRefused(submit("contact", "It is in the news."), "another member");
+    assertRefused(submit("fire", ""), "why the details");
 
     done(submit("fire", "It is in the news."));
     assertThat(publisher("fire").view().orElseThrow().search().matches())
         .as("a closed case")
         .isZero();
     add("Added afterwards", Optional.empty());
-    assertThat(refusal(publish("fire", Strictness.FULL))).contains("has changed");
+    assertRefused(publish("fire", Strictness.FULL), "has changed");
 
     done(submit("fire", "It is in the news."));
     assertThat(done(publish("fire", Strictness.FULL)).published()).isPresent();
@@ -697,55 +531,23 @@ class OrdinaryBusinessTest {
         .inTransactionWithRetry(
             tx -> tx.repository(FileRepository.class).recordScan(MK, file, FileRow.Scan.WAITS));
 
-    assertThat(refusal(publish("clerk", Strictness.LENIENT))).contains("scanned for viruses");
+    assertRefused(publish("clerk", Strictness.LENIENT), "scanned for viruses");
   }
 
   private static void onCase(String reference, CaseCommand command) {
-    done(casework.cases().execute(user("clerk"), reference, command, CommandOptions.now()));
+    node.onCase(CLERK, reference, command);
   }
 
   private MinutesView minute(String person, MinutesCommand command) {
-    return done(
-        casework.minutes().execute(user(person), CSP, meeting, command, CommandOptions.now()));
+    return done(casework.minutes().execute(user(person), CSP, meeting, command, NOW));
   }
 
   private static ReleaseRow published(String id) {
-    return publicPage.release(MK, id).orElseThrow().releases().get(0);
+    return node.publicPage.release(MK, id).orElseThrow().releases().get(0);
   }
 
   private String refer() {
-    Map<String, Value> facts =
-        new HashMap<>(
-            Map.of(
-                "subject",
-                new Value.Choice("child"),
-                "subject-name",
-                new Value.Text("Sam Test"),
-                "abuse",
-                new Value.Choice("suspected"),
-                "place",
-                new Value.Choice("our-area"),
-                "born",
-                new Value.Moment(new OnDate(LocalDate.of(year - 3, 1, 1)))));
-    Stream.of("incident-on", "professional-aware", "council-aware")
-        .forEach(fact -> facts.put(fact, new Value.Moment(new OnDate(LondonTime.dayOf(now)))));
-    Stream.of("seriously-harmed", "normally-resident")
-        .forEach(fact -> facts.put(fact, new Value.YesNo(true)));
-    Stream.of("died", "looked-after", "care-leaver")
-        .forEach(fact -> facts.put(fact, new Value.YesNo(false)));
-    Map<String, Value> answers =
-        Map.of(
-            "reason",
-            new Value.Text("A serious injury."),
-            "identified-through",
-            new Value.Choice("strategy-meeting"));
-    return done(casework
-            .cases()
-            .refer(
-                user("clerk"),
-                new ReferralCommand.Refer("child-rapid-review", "mkcc", facts, answers),
-                CommandOptions.now()))
-        .reference();
+    return node.refer(CLERK, miltonKeynesReferral("Sam Test")).reference();
   }
 
   private static InitialAppointment post(String person, String agency, String post) {
@@ -772,35 +574,19 @@ class OrdinaryBusinessTest {
   }
 
   private static String book(String body, String day) {
-    return done(casework
-            .meetings()
-            .call(
-                user("clerk"),
-                body,
-                new AtInstant(at(day)),
-                MeetingMode.IN_ROOM,
-                CommandOptions.now()))
-        .status()
-        .meeting();
+    return node.book(CLERK, body, new AtInstant(at(day)));
   }
 
   private void hold(List<String> members) {
-    now = at("11-10");
-    Stream.concat(Stream.of("chair"), members.stream())
-        .forEach(
-            person ->
-                attend(
-                    new AttendanceCommand.Arrive(
-                        new PersonId(person),
-                        AttendanceClass.MEMBER,
-                        MeetingMode.IN_ROOM,
-                        Optional.empty())));
+    node.clock.set(at("11-10"));
+    attend(arrival(new PersonId("chair")));
+    members.forEach(person -> attend(arrival(new PersonId(person))));
     attend(new AttendanceCommand.TakeChair(new PersonId("chair")));
-    now = now.plusSeconds(600);
+    node.clock.set(node.clock.instant().plusSeconds(600));
   }
 
   private void attend(MeetingCommand command) {
-    done(casework.meetings().execute(user("clerk"), CSP, meeting, command, CommandOptions.now()));
+    node.atMeeting(CLERK, CSP, meeting, command);
   }
 
   private String add(String title, Optional<String> business) {
@@ -835,19 +621,15 @@ class OrdinaryBusinessTest {
   }
 
   private Outcome<FileView> attach(String person, String item, String name) throws IOException {
-    return files.attach(
-        user(person),
-        papers(item),
-        new IncomingFile(name, new ByteArrayInputStream(name.getBytes(StandardCharsets.UTF_8))),
-        CommandOptions.now());
+    return node.attachments.attach(user(person), papers(item), textFile(name, name), NOW);
   }
 
   private Outcome<BusinessView> by(String person, BusinessCommand command) {
-    return casework.business().execute(user(person), CSP, meeting, command, CommandOptions.now());
+    return casework.business().execute(user(person), CSP, meeting, command, NOW);
   }
 
   private BusinessView view() {
-    return casework.business().view(user("clerk"), CSP, meeting).orElseThrow();
+    return casework.business().view(CLERK, CSP, meeting).orElseThrow();
   }
 
   private static List<UpcomingBusiness.Line> upcoming(String person, String body) {
@@ -856,7 +638,7 @@ class OrdinaryBusinessTest {
 
   private String minutes() {
     return MinutesPaper.of(
-            casework.minutes().view(user("clerk"), CSP, meeting, Optional.empty()).orElseThrow())
+            casework.minutes().view(CLERK, CSP, meeting, Optional.empty()).orElseThrow())
         .passages()
         .toString();
   }
@@ -867,5 +649,16 @@ class OrdinaryBusinessTest {
 
   private static List<String> titles(BusinessView view) {
     return view.agenda().stream().map(BusinessView.Item::title).toList();
+  }
+
+  private Outcome<BusinessView> change(String item, String title, boolean inPublic, String reason) {
+    return by(
+        "clerk",
+        new BusinessCommand.ChangeItem(item, title, "", Optional.empty(), inPublic, reason));
+  }
+
+  private static BusinessCommand itemAbout(String reference, boolean inPublic) {
+    return new BusinessCommand.AddItem(
+        "Case", "", Optional.empty(), inPublic, "", Optional.of(reference));
   }
 }

@@ -1,11 +1,10 @@
 package org.candour.deploy.admin;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.candour.deploy.fixture.Commands.kentReferral;
+import static org.candour.deploy.fixture.Values.textFile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -16,7 +15,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,20 +23,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.FileView;
-import org.candour.application.cases.files.IncomingFile;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand.AcceptReferral;
 import org.candour.application.common.command.PublicReferralCommand.DeclineReferral;
-import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.audittrail.TreeHeadSigner;
-import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.deploy.database.DatabaseLogin;
-import org.candour.domain.criteria.Value;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.backup.PartnershipExport;
@@ -46,7 +36,7 @@ import org.candour.persistence.backup.PartnershipImport;
 import org.candour.persistence.backup.ServiceStorage;
 import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -57,11 +47,11 @@ import org.junit.jupiter.api.Test;
 class PartnershipTransferTest {
   private static final Instant NOW = Instant.parse("2026-12-23T10:00:00Z");
   private static final PartnershipId KENT = new PartnershipId("kent");
-  private static final byte[] NOTE = "A note.".getBytes(StandardCharsets.UTF_8);
+  private static final String NOTE = "A note.";
   private static final TenantUser UNIT = new TenantUser(KENT, new PersonId("hannah"));
 
-  private static InstallationFixture from;
-  private static InstallationFixture to;
+  @AutoClose private static final InstallationFixture from = InstallationFixture.create();
+  @AutoClose private static final InstallationFixture to = InstallationFixture.create();
   private static Path file;
   private static String reference;
   private static Path headsKey;
@@ -70,85 +60,21 @@ class PartnershipTransferTest {
 
   @BeforeAll
   static void export() throws Exception {
-    from = InstallationFixture.create();
-    to = InstallationFixture.create();
     file = from.home().folder().resolve("kent.zip");
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(
-            from.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
-    for (String partnershipId : List.of("kent", "dudley")) {
-      provisioner.open(new PartnershipId(partnershipId));
-    }
-    provisioner.appoint(
-        KENT,
-        List.of(
-            InitialAppointment.ofPost(
-                UNIT.person(), "Hannah O’Neill 😀", "county-council", "partnership-manager")));
-    reference = refer();
-    attach();
+    from.provisionKent(NOW, "Hannah O’Neill 😀");
+    new TestNode(from, NOW).provisioner.open(new PartnershipId("dudley"));
+    reference = from.actingAt(NOW).refer(UNIT, kentReferral("Ida \"Quill\" \\ Björk")).reference();
+    from.attach(UNIT, reference, textFile("Björk.txt", NOTE), NOW);
     var referrals = new KentReferrals(from, UNIT, NOW);
     waiting = referrals.send("Nia Alder");
     declined = referrals.send("Oli Alder");
     referrals.execute(new DeclineReferral(declined, "Another area."));
-    from.at(NOW)
-        .retention()
-        .execute(
-            UNIT,
-            new RetainedRecordId.Case(reference),
-            new RetentionCommand.PlaceHold("A claim."),
-            CommandOptions.now());
+    from.actingAt(NOW).placeHold(UNIT, reference);
     SigningKey key = SigningKey.generate();
     headsKey = Files.writeString(file.resolveSibling("heads.pem"), key.pem());
     new TreeHeadSigner(from.store(), key, from.headsFolder(), InstantSource.fixed(NOW))
         .signIfChanged(KENT);
     assertEquals("0", exported("kent", file, headsKey.toString()));
-  }
-
-  @AfterAll
-  static void stop() {
-    from.close();
-    to.close();
-  }
-
-  private static void attach() throws IOException {
-    Outcome<FileView> attached =
-        from.files(NOW)
-            .attach(
-                UNIT,
-                new AttachmentTarget.InCase(reference),
-                new IncomingFile("Björk.txt", new ByteArrayInputStream(NOTE)),
-                CommandOptions.now());
-    assertInstanceOf(Outcome.Done.class, attached);
-  }
-
-  private static byte[] file(InstallationFixture in) throws IOException {
-    AttachmentTarget target = new AttachmentTarget.InCase(reference);
-    FileView file = in.files(NOW).list(UNIT, target).orElseThrow().files().get(0);
-    ByteArrayOutputStream content = new ByteArrayOutputStream();
-    in.files(NOW).open(UNIT, target, file.id()).orElseThrow().writeTo(content);
-    return content.toByteArray();
-  }
-
-  private static String refer() {
-    Outcome<CaseView> outcome =
-        from.at(NOW)
-            .cases()
-            .refer(
-                UNIT,
-                new ReferralCommand.Refer(
-                    "rapid-review",
-                    "county-council",
-                    Map.of(
-                        "panel-notified", new Value.YesNo(true),
-                        "child-name", new Value.Text("Ida \"Quill\" \\ Björk")),
-                    Map.of(
-                        "national-reference", new Value.Text("N-1"),
-                        "initial-assessment", new Value.Text("Line one\nline two"))),
-                CommandOptions.now());
-    if (outcome instanceof Outcome.Done<CaseView> done) {
-      return done.result().reference();
-    }
-    throw new AssertionError(outcome);
   }
 
   private static String exported(String partnership, Path into, String signedBy)
@@ -200,12 +126,12 @@ class PartnershipTransferTest {
     String output = imported(file);
     assertTrue(output.startsWith("0 "), output);
     assertTrue(output.contains("signature is valid and its audit trail is intact"), output);
-    CaseView caseView = from.at(NOW).cases().view(UNIT, reference).orElseThrow();
-    CaseView here = to.at(NOW).cases().view(UNIT, reference).orElseThrow();
+    CaseView caseView = from.actingAt(NOW).view(UNIT, reference);
+    CaseView here = to.actingAt(NOW).view(UNIT, reference);
     assertEquals(caseView.assessment(), here.assessment());
     assertEquals(caseView.history(), here.history());
-    assertArrayEquals(NOTE, file(from));
-    assertArrayEquals(NOTE, file(to));
+    assertEquals(NOTE, from.download(UNIT, reference, NOW));
+    assertEquals(NOTE, to.download(UNIT, reference, NOW));
     assertEquals(1, to.at(NOW).retention().list(UNIT).orElseThrow().held().size());
     assertEquals(
         from.at(NOW).lists().work(UNIT, false, 1).due(),

@@ -1,24 +1,21 @@
 package org.candour.deploy.admin;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
 import static org.candour.deploy.admin.PolicyEditingFixture.CAT;
-import static org.candour.deploy.admin.PolicyEditingFixture.done;
-import static org.candour.deploy.admin.PolicyEditingFixture.refused;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.childReferral;
+import static org.candour.deploy.fixture.Commands.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.RevertingVersion;
@@ -26,13 +23,11 @@ import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
 import org.candour.application.records.audittrail.PeopleHistory;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,17 +37,7 @@ import org.junit.jupiter.api.Test;
 class PolicyApprovalTest {
   private static final LocalDate TOMORROW = LocalDate.of(2026, 12, 22);
 
-  private InstallationFixture own;
-
-  @BeforeEach
-  void start() throws Exception {
-    own = InstallationFixture.create();
-  }
-
-  @AfterEach
-  void stop() {
-    own.close();
-  }
+  @AutoClose private final InstallationFixture own = InstallationFixture.create();
 
   @Test
   void by_a_draft_that_a_second_person_approves_and_that_takes_effect_on_its_date() {
@@ -65,20 +50,18 @@ class PolicyApprovalTest {
 
     PolicyVersionCommand.ApproveVersion approve =
         new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256());
-    String self = refused(office.version(ANN, approve));
-    assertTrue(self.contains("cannot approve a version that you helped to write"), self);
-    String other =
-        refused(
-            office.version(BEN, new PolicyVersionCommand.ApproveVersion(waits.version(), "00ff")));
-    assertTrue(other.contains("not the text that was sent"), other);
+    assertRefused(
+        office.version(ANN, approve), "cannot approve a version that you helped to write");
+    assertRefused(
+        office.version(BEN, new PolicyVersionCommand.ApproveVersion(waits.version(), "00ff")),
+        "not the text that was sent");
 
     assertEquals(Status.SCHEDULED, done(office.version(BEN, approve)).status());
     assertEquals(waits.version() - 1, office.inForce(), "nothing changes before its day");
     assertEquals(waits.version(), office.later(1).inForce());
     VersionView published = office.later(1).version(waits.version());
     assertEquals(waits.policy(), published.policy(), "exactly that text");
-    PeopleHistory history =
-        office.casework().auditTrail().ofPartnership(office.user(ANN)).orElseThrow();
+    PeopleHistory history = office.auditTrail(office.user(ANN));
     List<String> titles =
         history.entries().stream().map(entry -> history.entryFormatter().title(entry)).toList();
     assertTrue(titles.get(titles.size() - 1).endsWith("approved and published"), titles::toString);
@@ -95,23 +78,8 @@ class PolicyApprovalTest {
     assertEquals(2, third.basedOn());
 
     VersionView waits = done(office.sent(office.renamed(), today));
-    done(
-        office
-            .casework()
-            .cases()
-            .refer(
-                office.user(ANN),
-                new ReferralCommand.Refer(
-                    "rapid-review",
-                    "council",
-                    Map.of("child-name", new Value.Text("Nia Alder")),
-                    Map.of()),
-                CommandOptions.now()));
-    String late =
-        refused(
-            office.version(
-                BEN, new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256())));
-    assertTrue(late.contains("must be tomorrow or later"), late);
+    office.refer(office.user(ANN), childReferral("rapid-review", "Nia Alder"));
+    assertRefused(office.approve(BEN, waits), "must be tomorrow or later");
     assertEquals(today.plusDays(1), office.versions().earliestStart(office.user(ANN)));
   }
 
@@ -119,20 +87,16 @@ class PolicyApprovalTest {
   void only_from_an_unused_future_date_and_an_upcoming_version_can_be_withdrawn() {
     PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     DraftView draft = office.renamed();
-    String past = refused(office.sent(draft, LocalDate.of(2026, 12, 20)));
-    assertTrue(past.contains("must be today or later"), past);
-    assertThat(refused(office.sent(draft, LocalDate.of(2030, 1, 7))))
-        .contains("within the next 2 years");
+    assertRefused(office.sent(draft, LocalDate.of(2026, 12, 20)), "must be today or later");
+    assertRefused(office.sent(draft, LocalDate.of(2030, 1, 7)), "within the next 2 years");
     VersionView first = done(office.sent(draft, LocalDate.of(2027, 2, 1)));
-    done(
-        office.version(
-            BEN, new PolicyVersionCommand.ApproveVersion(first.version(), first.sha256())));
+    done(office.approve(BEN, first));
 
     DraftView second = office.renamed();
-    String taken = refused(office.sent(second, LocalDate.of(2027, 2, 1)));
-    assertTrue(taken.contains("Two versions cannot start on the same date"), taken);
-    String lacks = refused(office.sent(second, LocalDate.of(2027, 3, 1)));
-    assertTrue(lacks.contains("does not include the changes"), lacks);
+    assertRefused(
+        office.sent(second, LocalDate.of(2027, 2, 1)),
+        "Two versions cannot start on the same date");
+    assertRefused(office.sent(second, LocalDate.of(2027, 3, 1)), "does not include the changes");
 
     PolicyVersionCommand.WithdrawVersion withdraw =
         new PolicyVersionCommand.WithdrawVersion(first.version(), "Too soon.");
@@ -156,21 +120,10 @@ class PolicyApprovalTest {
     DraftView urgent =
         office.begun(new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()));
     DraftView changed =
-        office.draft(
-            ANN,
-            new PolicyDraftCommand.ReviseDraft(
-                urgent.draft().id(),
-                urgent.draft().revision(),
-                urgent
-                    .policy()
-                    .text()
-                    .replaceFirst("(?s)(\nposts:.*?name: )([A-Z][a-z]+)", "$1New $2"),
-                urgent.policy().examples()));
+        office.changed(ANN, urgent, "(?s)(\nposts:.*?name: )([A-Z][a-z]+)", "$1New $2");
     VersionView quick = done(office.sent(changed, LocalDate.of(2027, 1, 4)));
     assertEquals(next.version(), quick.version(), "what was returned leaves its number");
-    done(
-        office.version(
-            BEN, new PolicyVersionCommand.ApproveVersion(quick.version(), quick.sha256())));
+    done(office.approve(BEN, quick));
     assertEquals(2, office.version(quick.version()).answers().size(), "returned, then approved");
 
     office.draft(ANN, new PolicyDraftCommand.TakeUpDraft(open.draft().id()));
@@ -183,7 +136,7 @@ class PolicyApprovalTest {
   void with_a_flag_if_the_approver_has_the_same_name_as_an_author() {
     PolicyEditingFixture office = PolicyEditingFixture.small(own, "hartshire");
     PersonCommand.NamePerson same = new PersonCommand.NamePerson(CAT, "Ann Carter");
-    done(office.casework().people().execute(office.user(ANN), same, CommandOptions.now()));
+    office.onPeople(office.user(ANN), same);
     VersionView waits = done(office.sent(office.renamed(), TOMORROW));
     List<String> before =
         office.versions().find(office.user(CAT), waits.version()).orElseThrow().noted();
@@ -192,9 +145,7 @@ class PolicyApprovalTest {
         before::toString);
     assertEquals(
         List.of(), office.versions().find(office.user(BEN), waits.version()).orElseThrow().noted());
-    done(
-        office.version(
-            CAT, new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256())));
+    done(office.approve(CAT, waits));
     assertEquals(before, office.version(waits.version()).noted(), "for whoever looks later");
   }
 
@@ -215,16 +166,8 @@ class PolicyApprovalTest {
   void never_with_a_validation_error_or_a_failing_example() {
     PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     DraftView draft = office.renamed();
-    DraftView broken =
-        office.draft(
-            ANN,
-            new PolicyDraftCommand.ReviseDraft(
-                draft.draft().id(),
-                draft.draft().revision(),
-                draft.policy().text().replaceFirst("who: [a-z-]+", "who: nobody-known"),
-                draft.policy().examples()));
-    String wrong = refused(office.sent(broken, TOMORROW));
-    assertTrue(wrong.contains("This refers to “nobody known”"), wrong);
+    DraftView broken = office.changed(ANN, draft, "who: [a-z-]+", "who: nobody-known");
+    assertRefused(office.sent(broken, TOMORROW), "This refers to “nobody known”");
   }
 
   @Test
@@ -235,12 +178,11 @@ class PolicyApprovalTest {
     TemplateView first = templates.get(0);
     DraftView begun = office.begun(new PolicyDraftCommand.BeginWithTemplate(first.id()));
     assertEquals(first.policy(), begun.policy());
-    assertEquals(List.of(), office.casework().versions().between(first.policy(), begun.policy()));
+    assertEquals(List.of(), office.versions().between(first.policy(), begun.policy()));
     assertFalse(
-        office.casework().versions().changes(office.user(ANN), begun).isEmpty(),
+        office.versions().changes(office.user(ANN), begun).isEmpty(),
         "told against the version in force");
-    assertEquals(
-        List.of(), office.casework().versions().validate(office.user(ANN), begun.policy()));
+    assertEquals(List.of(), office.versions().validate(office.user(ANN), begun.policy()));
   }
 
   @Test
@@ -248,28 +190,17 @@ class PolicyApprovalTest {
     PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     DraftView big = office.renamed();
     VersionView later = done(office.sent(big, LocalDate.of(2027, 3, 1)));
-    done(
-        office.version(
-            BEN, new PolicyVersionCommand.ApproveVersion(later.version(), later.sha256())));
-    assertEquals(
-        List.of(), office.casework().versions().revertingVersions(office.user(ANN), later));
+    done(office.approve(BEN, later));
+    assertEquals(List.of(), office.versions().revertingVersions(office.user(ANN), later));
 
     DraftView urgent = office.renamed();
     assertEquals(
         List.of(),
-        office.casework().versions().revertingVersions(office.user(ANN), urgent),
+        office.versions().revertingVersions(office.user(ANN), urgent),
         "the later version has the same change");
-    urgent =
-        office.draft(
-            ANN,
-            new PolicyDraftCommand.ReviseDraft(
-                urgent.draft().id(),
-                urgent.draft().revision(),
-                urgent.policy().text().replaceFirst("(?s)(\nagencies:.*?name: )New", "$1Newest"),
-                urgent.policy().examples()));
+    urgent = office.changed(ANN, urgent, "(?s)(\nagencies:.*?name: )New", "$1Newest");
     VersionView waits = done(office.sent(urgent, TOMORROW));
-    List<RevertingVersion> undoing =
-        office.casework().versions().revertingVersions(office.user(BEN), waits);
+    List<RevertingVersion> undoing = office.versions().revertingVersions(office.user(BEN), waits);
     assertEquals(
         List.of(later.version()), undoing.stream().map(RevertingVersion::version).toList());
     assertFalse(undoing.get(0).changes().isEmpty());
@@ -279,30 +210,21 @@ class PolicyApprovalTest {
   void and_confirms_its_interpretation_of_an_unclear_source_once() {
     PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
     Rule read =
-        office
-            .casework()
-            .partnerships()
-            .caller(office.user(ANN))
-            .orElseThrow()
-            .framework()
-            .rules()
-            .values()
-            .stream()
+        office.caller(office.user(ANN)).framework().rules().values().stream()
             .filter(rule -> rule.assumed().isPresent())
             .findFirst()
             .orElseThrow();
     done(office.version(ANN, new PolicyVersionCommand.ConfirmReading(read.id().value())));
     done(office.version(BEN, new PolicyVersionCommand.ConfirmReading(read.id().value())));
-    PeopleHistory history =
-        office.casework().auditTrail().ofPartnership(office.user(ANN)).orElseThrow();
+    PeopleHistory history = office.auditTrail(office.user(ANN));
     List<String> by =
         history.entries().stream()
             .filter(entry -> entry.event() instanceof PolicyEvent.ReadingConfirmed)
             .map(entry -> entry.metadata().by().person().value())
             .toList();
     assertEquals(List.of("ann"), by);
-    String none =
-        refused(office.version(ANN, new PolicyVersionCommand.ConfirmReading("no-such-rule")));
-    assertTrue(none.contains("not in the current policy"), none);
+    assertRefused(
+        office.version(ANN, new PolicyVersionCommand.ConfirmReading("no-such-rule")),
+        "not in the current policy");
   }
 }

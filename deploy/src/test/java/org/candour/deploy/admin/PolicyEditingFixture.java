@@ -1,32 +1,24 @@
 package org.candour.deploy.admin;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
+
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.candour.application.Casework;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.policytext.TemplateParameters;
-import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.people.InitialAppointmentService;
-import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.config.TemplateCatalogue;
-import org.candour.domain.framework.Framework;
-import org.candour.domain.rule.Reason;
+import org.candour.deploy.fixture.CaseworkFixture;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -35,7 +27,8 @@ import org.candour.proof.ByteString;
 /**
  * Test fixture: one partnership on one day, with the business unit members who change its policy.
  */
-record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, Instant now) {
+record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, Instant now)
+    implements CaseworkFixture {
   static final Instant TODAY = Instant.parse("2026-12-21T10:00:00Z");
 
   /** The name of the first organisation, on which no example depends. */
@@ -50,15 +43,10 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
       InstallationFixture own, String partnership, String agency, String post) {
     PolicyEditingFixture office =
         new PolicyEditingFixture(own, new PartnershipId(partnership), TODAY);
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(
-            own.store(), InstallationFixture.TEXTS, InstantSource.fixed(office.now()));
+    PartnershipProvisioner provisioner = new TestNode(own, office.now()).provisioner;
     provisioner.open(office.partnership());
     provisioner.appoint(
-        office.partnership(),
-        List.of(
-            InitialAppointment.ofPost(ANN, "Ann Carter", agency, post),
-            InitialAppointment.ofPost(BEN, "Ben Ode", agency, post)));
+        office.partnership(), InstallationFixture.holders(agency, post, "Ann Carter", "Ben Ode"));
     return office;
   }
 
@@ -78,12 +66,7 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
   }
 
   static String smallPolicy() {
-    try (InputStream in =
-        PolicyEditingFixture.class.getResourceAsStream("/policy-editing/framework.yaml")) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return InstallationFixture.policy("policy-editing", "northshire");
   }
 
   /** The same, from this text. */
@@ -97,36 +80,20 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
                 template,
                 new TemplateParameters(
                     office.partnership(), "Northshire", "england-and-wales", today)));
-    Framework first = InstallationFixture.TEXTS.framework(text);
-    own.store()
-        .inTransaction(
-            tx -> {
-              TenantProvisioner.open(tx, office.partnership(), first, text, TODAY);
-              return first;
-            });
-    new InitialAppointmentService(
-            own.store(),
-            new ReferenceDataCache(InstallationFixture.TEXTS),
-            InstantSource.fixed(TODAY))
-        .appoint(
-            office.partnership(),
-            List.of(
-                manager(ANN, "Ann Carter", today),
-                manager(BEN, "Ben Ode", today),
-                manager(CAT, "Cat Hill", today)));
+    own.provision(office.partnership(), text, TODAY);
+    var unit =
+        InstallationFixture.holders(
+            "council", "business-manager", "Ann Carter", "Ben Ode", "Cat Hill");
+    new TestNode(own, TODAY).provisioner.appoint(office.partnership(), unit, today);
     return office;
-  }
-
-  private static InitialAppointmentService.First manager(
-      PersonId person, String name, LocalDate from) {
-    return InitialAppointment.ofPost(person, name, "council", "business-manager").firstFrom(from);
   }
 
   PolicyEditingFixture later(int days) {
     return new PolicyEditingFixture(own, partnership, now.plus(Duration.ofDays(days)));
   }
 
-  Casework casework() {
+  @Override
+  public Casework casework() {
     return own.at(now);
   }
 
@@ -139,11 +106,11 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
   }
 
   DraftView draft(PersonId person, PolicyDraftCommand command) {
-    return done(casework().drafts().execute(user(person), command, CommandOptions.now()));
+    return done(casework().drafts().execute(user(person), command, NOW));
   }
 
   Outcome<VersionView> version(PersonId person, PolicyVersionCommand command) {
-    return versions().execute(user(person), command, CommandOptions.now());
+    return versions().execute(user(person), command, NOW);
   }
 
   VersionView version(int number) {
@@ -151,7 +118,7 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
   }
 
   int inForce() {
-    return casework().partnerships().caller(user(ANN)).orElseThrow().framework().version();
+    return caller(user(ANN)).framework().version();
   }
 
   /** Ann starts a draft and sets any other aside. */
@@ -205,28 +172,16 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
 
   /** Ann submits the draft and Ben approves it. */
   VersionView approved(DraftView draft, LocalDate from) {
-    VersionView waits = done(sent(draft, from));
-    return done(
-        version(BEN, new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256())));
+    return done(approve(BEN, done(sent(draft, from))));
+  }
+
+  Outcome<VersionView> approve(PersonId person, VersionView sent) {
+    return version(person, new PolicyVersionCommand.ApproveVersion(sent.version(), sent.sha256()));
   }
 
   /** Ann withdraws the version. */
   VersionView withdrawn(VersionView version) {
     return done(
         version(ANN, new PolicyVersionCommand.WithdrawVersion(version.version(), "Too soon.")));
-  }
-
-  static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
-  }
-
-  static String refused(Outcome<VersionView> outcome) {
-    if (outcome instanceof Outcome.Refused<VersionView> refused) {
-      return refused.reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
-    }
-    throw new AssertionError(outcome);
   }
 }

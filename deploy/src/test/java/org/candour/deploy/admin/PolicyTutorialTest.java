@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
-import static org.candour.deploy.admin.PolicyEditingFixture.done;
+import static org.candour.deploy.fixture.Commands.done;
 
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -106,7 +106,7 @@ class PolicyTutorialTest {
   }
 
   private static Caller author(PolicyEditingFixture office) {
-    return office.casework().partnerships().caller(office.user(ANN)).orElseThrow();
+    return office.caller(office.user(ANN));
   }
 
   private static DraftView upload(

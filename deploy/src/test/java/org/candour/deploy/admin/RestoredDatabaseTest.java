@@ -1,24 +1,20 @@
 package org.candour.deploy.admin;
 
-import static org.candour.deploy.admin.PolicyEditingFixture.done;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.kentReferral;
+import static org.candour.deploy.fixture.Values.textFile;
+import static org.candour.deploy.fixture.Values.words;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -26,20 +22,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.FileView;
-import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand.DeclineReferral;
 import org.candour.application.common.command.PublicReferralCommand.EraseReferral;
 import org.candour.application.common.command.PublicReferralCommand.HoldReferral;
@@ -48,25 +37,21 @@ import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.records.audittrail.RestoreRecovery;
 import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.records.retention.RetentionView;
 import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.deploy.launch.StandardOutput;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.persistence.StartupCheck;
-import org.candour.persistence.backup.DatabaseBackup;
-import org.candour.persistence.backup.DatabaseRestore;
 import org.candour.persistence.backup.ServiceStorage;
 import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -85,13 +70,13 @@ class RestoredDatabaseTest {
   private static final Instant EVENING = Instant.parse("2026-12-23T19:00:00Z");
   private static final PartnershipId KENT = new PartnershipId("kent");
   private static final TenantUser UNIT = new TenantUser(KENT, new PersonId("hannah"));
-  private static final byte[] NOTE = "A note.".getBytes(StandardCharsets.UTF_8);
+  private static final String NOTE = "A note.";
   private static final PartnershipId DUDLEY = new PartnershipId("dudley");
   private static final TenantUser KEEPER = new TenantUser(DUDLEY, new PersonId("angela"));
   private static final String NAME = "Ida Quillfeather";
 
-  private static InstallationFixture from;
-  private static InstallationFixture to;
+  @AutoClose private static final InstallationFixture from = InstallationFixture.create();
+  @AutoClose private static final InstallationFixture to = InstallationFixture.create();
   private static SigningKey key;
   private static Path backup;
   private static Path keys;
@@ -103,32 +88,13 @@ class RestoredDatabaseTest {
 
   @BeforeAll
   static void back_up_and_go_on() throws Exception {
-    from = InstallationFixture.create();
-    to = InstallationFixture.create();
     key = SigningKey.generate();
     Files.writeString(headsKey(from), key.pem());
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(
-            from.store(), InstallationFixture.TEXTS, InstantSource.fixed(NIGHT));
-    provisioner.open(KENT);
+    from.provisionKent(NIGHT, "Hannah", "Idris");
     pastItsTime = ofLastSpring();
-    provisioner.appoint(
-        KENT,
-        List.of(
-            InitialAppointment.ofPost(
-                UNIT.person(), "Hannah", "county-council", "partnership-manager"),
-            InitialAppointment.ofPost(
-                new PersonId("idris"), "Idris", "county-council", "partnership-manager")));
     kept = refer(from, NIGHT);
-    attach();
-    done(
-        from.at(NIGHT)
-            .retention()
-            .execute(
-                KEEPER,
-                ofDudley(NIGHT),
-                new RetentionCommand.PlaceHold("A claim."),
-                CommandOptions.now()));
+    from.attach(UNIT, kept, textFile("note.txt", NOTE), NIGHT);
+    from.actingAt(NIGHT).placeHold(KEEPER, ofDudley(NIGHT).subject());
     var referrals = new KentReferrals(from, UNIT, NIGHT);
     keptReferral = referrals.send("Nia Alder");
     String waiting = referrals.send("Oli Alder");
@@ -140,7 +106,7 @@ class RestoredDatabaseTest {
     keys = from.home().folder().resolve("monday-keys");
     String output = backedUp(backup, keys);
     assertTrue(output.startsWith("0 "), output);
-    erase(kept);
+    from.actingAt(DAY).eraseText(UNIT, kept, NAME);
     var later = new KentReferrals(from, UNIT, DAY);
     erasedReferrals =
         List.of(
@@ -152,17 +118,10 @@ class RestoredDatabaseTest {
     done(
         from.at(DAY)
             .retention()
-            .execute(
-                KEEPER, pastItsTime, new RetentionCommand.EraseRecord(), CommandOptions.now()));
+            .execute(KEEPER, pastItsTime, new RetentionCommand.EraseRecord(), NOW));
     signHeads(from, DAY);
     lost = refer(from, DAY);
     signHeads(from, DAY);
-  }
-
-  @AfterAll
-  static void stop() {
-    from.close();
-    to.close();
   }
 
   private static Path headsKey(InstallationFixture in) {
@@ -183,22 +142,7 @@ class RestoredDatabaseTest {
   }
 
   private static String refer(InstallationFixture in, Instant now) {
-    Outcome<CaseView> outcome =
-        in.at(now)
-            .cases()
-            .refer(
-                UNIT,
-                new ReferralCommand.Refer(
-                    "rapid-review",
-                    "county-council",
-                    Map.of(
-                        "panel-notified", new Value.YesNo(true),
-                        "child-name", new Value.Text(NAME)),
-                    Map.of(
-                        "national-reference", new Value.Text("N-1"),
-                        "initial-assessment", new Value.Text("Line one\nline two"))),
-                CommandOptions.now());
-    return done(outcome).reference();
+    return in.actingAt(now).refer(UNIT, kentReferral(NAME)).reference();
   }
 
   /** Creates a partnership that retains cases opened by mistake for a month, and one such case. */
@@ -208,25 +152,13 @@ class RestoredDatabaseTest {
             InstallationFixture.TEXTS.bundled().get("dudley").utf8()
                 + "retention: { cases without a review: { kept for: 1 month, rule: DU-N-99,"
                 + " says: A month., cites: Framework, level: refuse } }\n");
-    from.store()
-        .inTransactionWithRetry(
-            tx -> {
-              TenantProvisioner.open(
-                  tx, DUDLEY, InstallationFixture.TEXTS.framework(text), text, SPRING);
-              return true;
-            });
-    new PartnershipProvisioner(from.store(), InstallationFixture.TEXTS, InstantSource.fixed(SPRING))
-        .appoint(
-            DUDLEY,
-            List.of(
-                InitialAppointment.ofPost(
-                    KEEPER.person(), "Angela", "dudley-council", "business-manager")));
+    from.provision(DUDLEY, text, SPRING);
+    new TestNode(from, SPRING)
+        .provisioner.appoint(
+            DUDLEY, InstallationFixture.holders("dudley-council", "business-manager", "Angela"));
     RetainedRecordId retainedRecordId = ofDudley(SPRING);
     CaseCommand mistake = new ReviewCommand.SetAside(Optional.empty(), "Sent twice.");
-    done(
-        from.at(SPRING)
-            .cases()
-            .execute(KEEPER, retainedRecordId.subject(), mistake, CommandOptions.now()));
+    from.actingAt(SPRING).onCase(KEEPER, retainedRecordId.subject(), mistake);
     return retainedRecordId;
   }
 
@@ -234,17 +166,8 @@ class RestoredDatabaseTest {
   private static RetainedRecordId ofDudley(Instant now) {
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
-            "child-rapid-review",
-            "dudley-council",
-            Map.of("child-name", new Value.Text(NAME)),
-            Map.of());
-    CommandOptions report =
-        new CommandOptions(
-            EntryBasis.REPORT,
-            Optional.of(new AtInstant(now)),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+            "child-rapid-review", "dudley-council", Map.of("child-name", words(NAME)), Map.of());
+    CommandOptions report = NOW.reportedAt(new AtInstant(now));
     return new RetainedRecordId.Case(
         done(from.at(now).cases().refer(KEEPER, referral, report)).reference());
   }
@@ -253,13 +176,7 @@ class RestoredDatabaseTest {
     RetentionView.Listed all = to.at(EVENING).retention().list(KEEPER).orElseThrow();
     assertEquals(1, all.held().size());
     assertEquals(List.of(), all.past());
-    String actual =
-        to.at(EVENING)
-            .cases()
-            .view(KEEPER, pastItsTime.subject())
-            .orElseThrow()
-            .history()
-            .toString();
+    String actual = to.actingAt(EVENING).view(KEEPER, pastItsTime.subject()).history().toString();
     assertTrue(actual.contains("RetentionEnded") && !actual.contains(NAME), actual);
   }
 
@@ -275,34 +192,6 @@ class RestoredDatabaseTest {
     }
   }
 
-  private static void attach() throws IOException {
-    Outcome<FileView> attached =
-        from.files(NIGHT)
-            .attach(
-                UNIT,
-                new AttachmentTarget.InCase(kept),
-                new IncomingFile("note.txt", new ByteArrayInputStream(NOTE)),
-                CommandOptions.now());
-    assertInstanceOf(Outcome.Done.class, attached);
-  }
-
-  private static void erase(String reference) {
-    CaseView view = from.at(DAY).cases().view(UNIT, reference).orElseThrow();
-    List<ErasureCommand.Erase.Answer> names =
-        view.history().stream()
-            .filter(e -> e.event().answers().containsKey("child-name"))
-            .map(e -> new ErasureCommand.Erase.Answer(e.sequence(), "child-name"))
-            .toList();
-    done(
-        from.at(DAY)
-            .cases()
-            .execute(
-                UNIT,
-                reference,
-                new ErasureCommand.Erase(names, "The family asked for it."),
-                CommandOptions.now().withVersionTag(view.tag())));
-  }
-
   private static String outputOf(Supplier<String> command) {
     AtomicReference<String> exitCode = new AtomicReference<>();
     String output = StandardOutput.of(() -> exitCode.set(command.get()));
@@ -310,32 +199,20 @@ class RestoredDatabaseTest {
   }
 
   private static String backedUp(Path folder, Path keys) throws Exception {
-    DatabaseLogin owner = from.database().owner();
+
     ServiceStorage storage = new ServiceStorage(from.heads(), headsKey(from), from.filesKey());
-    return outputOf(
-        () ->
-            DatabaseBackup.run(
-                owner.url(),
-                owner.user(),
-                owner.password(),
-                folder.toString(),
-                keys.toString(),
-                storage));
+    return outputOf(() -> from.backUp(folder, keys.toString(), storage));
   }
 
   private static String restored(Path folder, String copies) throws Exception {
-    DatabaseLogin owner = to.database().owner();
+
     return outputOf(
         () ->
-            DatabaseRestore.run(
-                owner.url(),
-                owner.user(),
-                owner.password(),
-                folder.toString(),
+            to.restore(
+                folder,
                 copies,
                 new ServiceStorage(
-                    to.heads(), headsKey(to), to.home().folder().resolve("files.key")),
-                Set.of()));
+                    to.heads(), headsKey(to), to.home().folder().resolve("files.key"))));
   }
 
   private static String verified(Path heads) throws Exception {
@@ -355,20 +232,11 @@ class RestoredDatabaseTest {
         InstantSource.fixed(EVENING));
   }
 
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> all = Files.walk(from)) {
-      for (Path path : all.toList()) {
-        Path file = to.resolve(from.relativize(path).toString());
-        Files.createDirectories(file.getParent());
-        Files.copy(path, file);
-      }
-    }
-  }
-
   @Test
   void reapplies_erasures_and_reports_what_was_lost() throws Exception {
     bad_backups_are_refused();
-    copy(from.heads(), to.heads()); // that directory was on another machine and survived
+    InstallationFixture.copy(
+        from.heads(), to.heads()); // that directory was on another machine and survived
     String output = restored(backup, keys.toString());
     assertTrue(output.startsWith("0 "), output);
     assertTrue(output.contains("erased again when the service starts"), output);
@@ -380,10 +248,10 @@ class RestoredDatabaseTest {
     assertFalse(firstStart().recover());
     signHeads(to, EVENING);
 
-    CaseView view = to.at(EVENING).cases().view(UNIT, kept).orElseThrow();
+    CaseView view = to.actingAt(EVENING).view(UNIT, kept);
     assertFalse(view.history().toString().contains(NAME), "erased since the backup");
     assertTrue(to.at(EVENING).cases().view(UNIT, lost).isEmpty());
-    assertArrayEquals(NOTE, file());
+    assertEquals(NOTE, to.download(UNIT, kept, EVENING));
     public_referrals_are_back_unless_they_were_erased();
     holds_survive_and_expired_records_are_erased_as_expired();
     String now = verified(to.heads());
@@ -419,24 +287,11 @@ class RestoredDatabaseTest {
     return StartupCheck.run(url, owner.user(), owner.password(), filesKey.toString());
   }
 
-  private static byte[] file() throws IOException {
-    AttachmentTarget target = new AttachmentTarget.InCase(kept);
-    FileView file = to.files(EVENING).list(UNIT, target).orElseThrow().files().get(0);
-    ByteArrayOutputStream content = new ByteArrayOutputStream();
-    to.files(EVENING).open(UNIT, target, file.id()).orElseThrow().writeTo(content);
-    return content.toByteArray();
-  }
-
   private static void cannot_be_rolled_back_with_database_access_alone() throws SQLException {
-    DatabaseLogin owner = to.database().owner();
-    try (Connection connection =
-            DriverManager.getConnection(owner.url(), owner.user(), owner.password());
-        Statement statement = connection.createStatement()) {
-      statement.execute(
-          "insert into restored (id, backup_at, restored_at, whole) values ('x', now(), now(), 1)");
-      assertThrows(IllegalStateException.class, () -> firstStart().recover());
-      statement.execute("delete from restored where id = 'x'");
-    }
+    to.execute(
+        "insert into restored (id, backup_at, restored_at, whole) values ('x', now(), now(), 1)");
+    assertThrows(IllegalStateException.class, () -> firstStart().recover());
+    to.execute("delete from restored where id = 'x'");
   }
 
   private static void bad_backups_are_refused() throws Exception {
@@ -472,7 +327,7 @@ class RestoredDatabaseTest {
   /** Returns a copy of the backup with one file changed or removed. */
   private static Path tampered(String name, String content) throws IOException {
     Path bent = backup.resolveSibling(UUID.randomUUID().toString());
-    copy(backup, bent);
+    InstallationFixture.copy(backup, bent);
     if (content.isEmpty()) {
       Files.delete(bent.resolve(name));
     } else {

@@ -2,12 +2,19 @@ package org.candour.deploy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.childReferral;
+import static org.candour.deploy.fixture.Commands.doStepFor;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.nameAgency;
+import static org.candour.deploy.fixture.Values.YES;
+import static org.candour.deploy.fixture.Values.choice;
+import static org.candour.deploy.fixture.Values.referrerAt;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -22,15 +29,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.ReferralFileStore;
 import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CompleteRestoreTask;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.ErasureCommand;
@@ -38,10 +41,7 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
-import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.RetentionCommand;
-import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.RecoveryLog;
 import org.candour.application.common.request.Clocks;
@@ -49,19 +49,16 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.admin.LostPeriod;
 import org.candour.application.people.InitialAppointmentService;
-import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.records.audittrail.RestoreRecovery;
 import org.candour.application.records.audittrail.TreeHeadSigner;
-import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.work.home.RestoreTaskService;
-import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.fixture.CaseworkFixture;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.body.appointment.WorksFor;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
-import org.candour.domain.pathway.Referrer;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -69,8 +66,6 @@ import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.people.AppointmentStatus;
-import org.candour.persistence.backup.DatabaseBackup;
-import org.candour.persistence.backup.DatabaseRestore;
 import org.candour.persistence.backup.ServiceStorage;
 import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;
@@ -87,7 +82,6 @@ class RestoredProtectionsTest {
   private static final PartnershipId NORTH = new PartnershipId("north");
   private static final TenantUser MO = user("mo");
   private static final SigningKey KEY = SigningKey.generate();
-  private static final String REVIEW = "review-1";
   private static final String MOTHER = Family.relativeId(1);
   private static final String RETURN_AND_MATTER =
       """
@@ -116,7 +110,8 @@ class RestoredProtectionsTest {
   private static String waiting;
 
   /** The services of one node. Each has its own handle on the directory. */
-  private record Node(InstallationFixture installation, Store store, Casework services) {
+  private record Node(InstallationFixture installation, Store store, Casework casework)
+      implements CaseworkFixture {
     static Node on(InstallationFixture installation) {
       return using(installation, installation.store().loggingTo(installation.headsFolder()));
     }
@@ -138,33 +133,19 @@ class RestoredProtectionsTest {
     }
 
     String refer(String child) {
-      return done(services
-              .cases()
-              .refer(
-                  MO,
-                  new ReferralCommand.Refer(
-                      "appraisal",
-                      "council",
-                      Map.of("child-name", new Value.Text(child)),
-                      Map.of()),
-                  CommandOptions.now()))
-          .reference();
+      return refer(MO, childReferral("appraisal", child)).reference();
     }
 
     String openMatter() {
-      return done(services
-              .matters()
-              .open(
-                  MO, "annual", Map.of("title", new Value.Text("The year")), CommandOptions.now()))
-          .reference();
+      return openMatter(MO, "annual", Map.of("title", words("The year")));
     }
 
     void record(CaseCommand command) {
-      done(services.cases().execute(MO, kept, command, CommandOptions.now()));
+      onCase(MO, kept, command);
     }
 
     void access(String reference, AccessCommand command) {
-      done(services.access().execute(MO, reference, command, CommandOptions.now()));
+      onAccess(MO, reference, command);
     }
 
     void conflict(String reference, String person) {
@@ -172,18 +153,18 @@ class RestoredProtectionsTest {
     }
 
     void people(PeopleCommand command) {
-      done(services.people().execute(MO, command, CommandOptions.now()));
+      onPeople(MO, command);
     }
 
     AppointmentStatus appointment(String person) {
-      return services.people().view(MO, Optional.empty()).orElseThrow().roster().held().stream()
+      return casework.people().view(MO, Optional.empty()).orElseThrow().roster().held().stream()
           .filter(held -> held.appointment().person().value().equals(person))
           .findFirst()
           .orElseThrow();
     }
 
     List<JournalEntry> history(String reference) {
-      return services.cases().view(MO, reference).orElseThrow().history();
+      return view(MO, reference).history();
     }
 
     Outcome<CaseView> eraseName(String reference) {
@@ -192,21 +173,21 @@ class RestoredProtectionsTest {
               .filter(entry -> entry.event().answers().containsKey("child-name"))
               .map(entry -> new ErasureCommand.Erase.Answer(entry.sequence(), "child-name"))
               .toList();
-      return services
+      return casework
           .cases()
           .execute(
               MO,
               reference,
               new ErasureCommand.Erase(names, "They asked."),
-              CommandOptions.now().withKey(Optional.of("erase-" + reference)));
+              NOW.withKey(Optional.of("erase-" + reference)));
     }
 
     List<String> readers() {
-      return managers().filter(person -> services.access().hasAccess(user(person), kept)).toList();
+      return managers().filter(person -> casework.access().hasAccess(user(person), kept)).toList();
     }
 
     List<LostPeriod> tasks(TenantUser user) {
-      return services.home().queries().read(user, RestoreTaskService::open).orElseThrow();
+      return read(user, RestoreTaskService::open);
     }
 
     Path log() {
@@ -233,16 +214,8 @@ class RestoredProtectionsTest {
     Path backUp() throws IOException {
       sign();
       Path folder = installation.home().folder().resolve("backup");
-      DatabaseLogin owner = installation.database().owner();
-      assertThat(
-              DatabaseBackup.run(
-                  owner.url(),
-                  owner.user(),
-                  owner.password(),
-                  folder.toString(),
-                  "no-keys",
-                  storage(installation)))
-          .isEqualTo("0");
+
+      assertThat(installation.backUp(folder, "no-keys", storage(installation))).isEqualTo("0");
       return folder;
     }
   }
@@ -268,17 +241,8 @@ class RestoredProtectionsTest {
   }
 
   private static Node restore(InstallationFixture to, Path from) throws IOException {
-    DatabaseLogin owner = to.database().owner();
-    assertThat(
-            DatabaseRestore.run(
-                owner.url(),
-                owner.user(),
-                owner.password(),
-                from.toString(),
-                "no-keys",
-                storage(to),
-                Set.of()))
-        .isEqualTo("0");
+
+    assertThat(to.restore(from, "no-keys", storage(to))).isEqualTo("0");
     to.database().migrate();
     Node node = Node.on(to);
     assertThat(
@@ -296,18 +260,10 @@ class RestoredProtectionsTest {
   @BeforeAll
   static void back_up_and_work_on() throws Exception {
     live = Node.on(InstallationFixture.create());
-    ByteString policy = policy();
-    live.store()
-        .inTransactionWithRetry(
-            tx -> {
-              TenantProvisioner.open(
-                  tx,
-                  NORTH,
-                  InstallationFixture.TEXTS.framework(policy),
-                  policy,
-                  Clocks.now(InstantSource.system()));
-              return true;
-            });
+    String policy =
+        InstallationFixture.policy("publication", "north") + RETURN_AND_MATTER.indent(2);
+    live.installation()
+        .provision(NORTH, ByteString.utf8(policy), Clocks.now(InstantSource.system()));
     new InitialAppointmentService(live.store(), cache(), InstantSource.system())
         .appoint(
             NORTH,
@@ -322,16 +278,9 @@ class RestoredProtectionsTest {
     live.access(kept, new AccessCommand.TakePart(new PersonId("kit"), "council", false));
     live.record(
         new FamilyCommand.AddRelative(
-            Map.of(
-                "name", new Value.Text("Joy Birch"), "relationship", new Value.Choice("mother"))));
-    live.record(new AgencyCommand.NameAgencies(REVIEW, Set.of("council")));
-    live.record(
-        new ProgressCommand.DoStep(
-            REVIEW,
-            "returns",
-            Optional.of("council"),
-            Optional.empty(),
-            Map.of("known", new Value.Text("His phone is watched."))));
+            Map.of("name", words("Joy Birch"), "relationship", choice("mother"))));
+    live.record(nameAgency("council"));
+    live.record(doStepFor("council", "returns", Map.of("known", words("His phone is watched."))));
     waiting = referInPublic();
     backup = live.backUp();
 
@@ -350,36 +299,24 @@ class RestoredProtectionsTest {
   }
 
   private static String referInPublic() {
-    done(live.services().referralInbox().turn(MO, true, CommandOptions.now()));
+    done(live.casework().referralInbox().turn(MO, true, NOW));
     var referral =
         new ReferralCommand.Refer(
             "appraisal",
             "council",
-            Map.of("child-name", new Value.Text("Nia Alder")),
-            Map.of(
-                Referrer.NAME,
-                new Value.Text("Jo Penn"),
-                Referrer.EMAIL,
-                new Value.Text("jo@example.org"),
-                Referrer.TELEPHONE,
-                new Value.Text("01632 960 555")));
-    var files =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    return done(new PublicReferralService(live.store(), cache(), InstantSource.system(), files)
+            Map.of("child-name", words("Nia Alder")),
+            referrerAt("jo@example.org"));
+
+    return done(new PublicReferralService(
+                live.store(), cache(), InstantSource.system(), TestNode.STORAGE)
             .send("north", referral, ReferralFileStore.Uploads.of(List.of())))
         .reference();
   }
 
   private static void appointWorker(String id) {
     live.people(new PersonCommand.NamePerson(new PersonId(id), id));
-    live.people(
-        new AppointmentCommand.Appoint(
-            new PersonId(id),
-            "council",
-            new WorksFor("council"),
-            LondonTime.dayOf(Instant.now()),
-            Optional.empty(),
-            Map.of()));
+    LocalDate today = LondonTime.dayOf(Instant.now());
+    live.appoint(MO, new PersonId(id), "council", new WorksFor("council"), today);
   }
 
   private static void protectWithoutSigning(Node other) {
@@ -399,33 +336,13 @@ class RestoredProtectionsTest {
             live.appointment("mistake").sequence(), "Wrong person."));
     live.record(
         new FamilyCommand.ChangeFamilyMember(
-            MOTHER,
-            Map.of(
-                FamilyFields.DO_NOT_CONTACT,
-                new Value.YesNo(true),
-                "address",
-                new Value.Text("3 Example Lane"))));
+            MOTHER, Map.of(FamilyFields.DO_NOT_CONTACT, YES, "address", words("3 Example Lane"))));
     live.record(
         new ContactCommand.ChangeContactDetails(
-            MOTHER, Map.of(ContactFields.SAFETY_WARNING, new Value.Text("In a refuge."))));
-    done(
-        live.services()
-            .returnChanges()
-            .execute(
-                MO,
-                kept,
-                new ReturnChangeCommand.RestrictReturn(
-                    REVIEW, "returns", "council", Set.of("known"), Set.of()),
-                CommandOptions.now()));
+            MOTHER, Map.of(ContactFields.SAFETY_WARNING, words("In a refuge."))));
+    live.restrict(MO, kept, "returns", "council", "known");
     done(other.eraseName(kept));
-    done(
-        live.services()
-            .retention()
-            .execute(
-                MO,
-                new RetainedRecordId.Case(kept),
-                new RetentionCommand.PlaceHold("A claim."),
-                CommandOptions.now()));
+    live.placeHold(MO, kept);
     lostMatter = live.openMatter();
   }
 
@@ -452,10 +369,10 @@ class RestoredProtectionsTest {
               new TakesPartNoLonger("council", new PersonId("kit")));
       assertThat(Family.of(history, Instant.MAX).member(MOTHER).orElseThrow().doNotContact())
           .isTrue();
-      assertThat(restored.services().retention().list(MO).orElseThrow().held()).hasSize(1);
+      assertThat(restored.casework().retention().list(MO).orElseThrow().held()).hasSize(1);
       assertThat(
               restored
-                  .services()
+                  .casework()
                   .referralInbox()
                   .view(MO, waiting)
                   .orElseThrow()
@@ -465,17 +382,17 @@ class RestoredProtectionsTest {
                   .toString())
           .contains("Jo Penn")
           .doesNotContain("Nia");
-      assertThat(restored.services().referralInbox().view(user("uncle"), waiting)).isEmpty();
+      assertThat(restored.casework().referralInbox().view(user("uncle"), waiting)).isEmpty();
       assertThat(restored.tasks(MO)).extracting(LostPeriod::logComplete).containsExactly(true);
       String task = restored.tasks(MO).get(0).restore();
-      assertThat(restored.services().restoreTasks().view(MO, task).orElseThrow().items())
+      assertThat(restored.casework().restoreTasks().view(MO, task).orElseThrow().items())
           .containsExactlyInAnyOrder(
               new LostPeriod.Item(LostPeriod.Kind.LOST_WITH_PROTECTION, lost),
               new LostPeriod.Item(LostPeriod.Kind.LOST, lostMatter),
               new LostPeriod.Item(LostPeriod.Kind.PROTECTED_AGAIN, kept),
               new LostPeriod.Item(LostPeriod.Kind.PROTECTION_TO_REPEAT, kept),
               new LostPeriod.Item(LostPeriod.Kind.ERASED_AGAIN, kept));
-      assertThat(restored.services().restoreTasks().view(user("uncle"), task).orElseThrow().items())
+      assertThat(restored.casework().restoreTasks().view(user("uncle"), task).orElseThrow().items())
           .extracting(LostPeriod.Item::reference)
           .doesNotContain(kept);
       assertReferencesAreNew(restored);
@@ -505,17 +422,9 @@ class RestoredProtectionsTest {
 
       var complete = new CompleteRestoreTask(period.restore());
       assertThat(restored.tasks(user("kit"))).isEmpty();
-      assertThat(
-              restored
-                  .services()
-                  .restoreTasks()
-                  .complete(user("kit"), complete, CommandOptions.now()))
+      assertThat(restored.casework().restoreTasks().complete(user("kit"), complete, NOW))
           .isInstanceOf(Outcome.NotFound.class);
-      done(
-          restored
-              .services()
-              .restoreTasks()
-              .complete(user("cleared"), complete, CommandOptions.now()));
+      done(restored.casework().restoreTasks().complete(user("cleared"), complete, NOW));
       assertThat(restored.tasks(MO)).isEmpty();
     }
   }
@@ -623,15 +532,5 @@ class RestoredProtectionsTest {
 
   private static int erasures(Store.Tx tx) {
     return tx.journals().ofKinds(NORTH, List.of(), Set.of("values-erased")).size();
-  }
-
-  private static ByteString policy() throws IOException {
-    try (InputStream in =
-        RestoredProtectionsTest.class.getResourceAsStream("/publication/framework.yaml")) {
-      return ByteString.utf8(
-          new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                  .replace("partnership: northshire", "partnership: north")
-              + RETURN_AND_MATTER.indent(2));
-    }
   }
 }

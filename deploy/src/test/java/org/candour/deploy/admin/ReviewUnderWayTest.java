@@ -3,7 +3,20 @@ package org.candour.deploy.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
-import static org.candour.deploy.admin.PolicyEditingFixture.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.because;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Commands.nameAgency;
+import static org.candour.deploy.fixture.Commands.refusal;
+import static org.candour.deploy.fixture.Commands.requestReturns;
+import static org.candour.deploy.fixture.Commands.withdrawEntry;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.pastReview;
+import static org.candour.deploy.fixture.Values.user;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,25 +25,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.candour.api.cases.StepResponse;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AddReviewUnderWay;
-import org.candour.application.common.command.AgencyCommand;
-import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.CorrectionCommand;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.ReviewCommand;
-import org.candour.application.common.store.Ids;
-import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.reporting.board.BoardOverview;
@@ -43,7 +50,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PastStep;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ReviewStatus;
@@ -51,9 +57,8 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewProgress;
-import org.candour.engine.retention.RetentionStatus;
 import org.candour.web.cases.TaskLinks;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -62,7 +67,7 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("A review that began before its partnership opened")
 class ReviewUnderWayTest {
-  private static final String REVIEW = "review-1";
+  private static final TenantUser UNIT = user("northshire", ANN.value());
   private static final PersonId STAFF = new PersonId("staff");
   private static final PastStep NOTIFIED = step("panel-notified", "2026-08-28", "");
   private static final PastStep DECIDED = step("decision", "2026-09-15", "local-review");
@@ -73,47 +78,21 @@ class ReviewUnderWayTest {
           false,
           LocalDate.of(2026, 10, 12),
           Optional.empty(),
-          Map.of(PastStep.APPOINTEE, new Value.Text("Stuart Eze")));
+          Map.of(PastStep.APPOINTEE, words("Stuart Eze")));
 
-  private static InstallationFixture own;
+  @AutoClose private static final InstallationFixture own = InstallationFixture.create();
   private static PolicyEditingFixture office;
   private static Casework casework;
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.create();
     office = PolicyEditingFixture.begun(own, "northshire");
     casework = office.casework();
     for (PersonId person : List.of(BEN, STAFF)) {
-      done(
-          casework
-              .people()
-              .execute(
-                  office.user(ANN),
-                  new PersonCommand.NamePerson(
-                      person,
-                      "Sam " + person.value(),
-                      Optional.of(person.value() + "@example.org")),
-                  CommandOptions.now()));
+      office.setEmail(UNIT, person, "Sam " + person.value(), person.value() + "@example.org");
     }
-    done(
-        casework
-            .people()
-            .execute(
-                office.user(ANN),
-                new AppointmentCommand.Appoint(
-                    STAFF,
-                    "police-force",
-                    new WorksFor("police-force"),
-                    LocalDate.of(2026, 1, 1),
-                    Optional.empty(),
-                    Map.of()),
-                CommandOptions.now()));
-  }
-
-  @AfterAll
-  static void stop() {
-    own.close();
+    office.appoint(
+        UNIT, STAFF, "police-force", new WorksFor("police-force"), LocalDate.of(2026, 1, 1));
   }
 
   @Test
@@ -144,12 +123,7 @@ class ReviewUnderWayTest {
         .asString()
         .contains("(added while under way)");
 
-    execute(
-        added,
-        new CorrectionCommand.Correct(
-            status(added, "decision").sequence().orElseThrow(),
-            CorrectionEvent.Corrected.WITHDRAWN,
-            new Value.YesNo(true)));
+    execute(added, withdrawEntry(status(added, "decision").sequence().orElseThrow()));
     assertThat(count(Measure.REVIEWS_UNDER_WAY)).isEqualTo(before);
   }
 
@@ -159,32 +133,15 @@ class ReviewUnderWayTest {
     CaseView added = done(add(command("Eli Marsh", NOTIFIED, DECIDED, SENT)));
     List<Total> with = overview().totals();
 
-    execute(
-        added,
-        new ErasureCommand.Erase(
-            added.history().stream()
-                .flatMap(entry -> RetentionStatus.personal(entry).stream())
-                .filter(value -> value.field().equals("person-name"))
-                .map(value -> new ErasureCommand.Erase.Answer(value.place(), value.field()))
-                .toList(),
-            "Recorded in error."));
+    execute(added, erasure(added, "person-name"::equals));
     assertThat(overview().totals()).isEqualTo(with).isNotEqualTo(without);
 
-    CommandOptions withReason =
-        new CommandOptions(
-            CommandOptions.now().basis(),
-            Optional.empty(),
-            Optional.of("It was decided in another case."),
-            Optional.empty(),
-            Optional.empty());
-    done(
-        casework
-            .cases()
-            .execute(
-                office.user(ANN),
-                added.reference(),
-                new ReviewCommand.SetAside(Optional.empty(), "A duplicate."),
-                withReason));
+    CommandOptions withReason = because("It was decided in another case.");
+    office.onCase(
+        UNIT,
+        added.reference(),
+        new ReviewCommand.SetAside(Optional.empty(), "A duplicate."),
+        withReason);
     assertThat(overview().totals()).isEqualTo(without);
   }
 
@@ -194,7 +151,7 @@ class ReviewUnderWayTest {
     CaseView added = done(add(command("Quiet Arrival", NOTIFIED, DECIDED)));
     casework.reminders().enqueue(office.partnership());
     assertThat(emails()).isEqualTo(before);
-    done(casework.cases().refer(office.user(ANN), referral("Loud Arrival"), CommandOptions.now()));
+    office.refer(UNIT, referral("Loud Arrival"));
     assertThat(emails()).isGreaterThan(before);
     assertThat(added.tasks()).isNotEmpty();
   }
@@ -202,7 +159,7 @@ class ReviewUnderWayTest {
   @Test
   void gives_a_ticked_step_no_date_and_keeps_it_done_when_agencies_are_named() {
     CaseView added = done(add(command("Tia Brook", NOTIFIED, DECIDED)));
-    CaseView named = execute(added, new AgencyCommand.NameAgencies(REVIEW, Set.of("police-force")));
+    CaseView named = execute(added, nameAgency("police-force"));
     StepStatus returns = status(named, "agency-facts");
     assertThat(returns.state()).isEqualTo(StepStatus.State.MET);
     assertThat(returns.knownDate()).isEmpty();
@@ -221,58 +178,35 @@ class ReviewUnderWayTest {
 
   @Test
   void is_refused_with_dates_or_outcomes_that_cannot_be_true() {
-    assertThat(refusal(step("decision", "2026-12-22", "none")))
+    assertThat(refusalOf(step("decision", "2026-12-22", "none")))
         .contains("must not be in the future");
-    assertThat(refusal(step("decision", "2026-08-25", "none")))
+    assertThat(refusalOf(step("decision", "2026-08-25", "none")))
         .contains("cannot be before the referral");
-    assertThat(refusal(step("panel-notified", "2025-08-28", "")))
+    assertThat(refusalOf(step("panel-notified", "2025-08-28", "")))
         .contains("cannot be before the incident");
-    assertThat(refusal(DECIDED, step("draft-report", "2026-09-14", "")))
+    assertThat(refusalOf(DECIDED, step("draft-report", "2026-09-14", "")))
         .contains("cannot be before “Decision recorded”");
-    assertThat(refusal(step("decision", "2026-09-15", "none"), APPOINTED))
+    assertThat(refusalOf(step("decision", "2026-09-15", "none"), APPOINTED))
         .contains("does not follow from the outcomes");
-    assertThat(refusal(APPOINTED)).contains("depends on “Decision recorded”");
-    assertThat(refusal(step("decision", "2026-09-15", ""))).contains("Select the outcome");
-    assertThat(refusal(DECIDED, DECIDED)).contains("listed twice");
-    assertThat(refusal(step("lunch", "2026-09-15", ""))).contains("is not a step");
+    assertThat(refusalOf(APPOINTED)).contains("depends on “Decision recorded”");
+    assertThat(refusalOf(step("decision", "2026-09-15", ""))).contains("Select the outcome");
+    assertThat(refusalOf(DECIDED, DECIDED)).contains("listed twice");
+    assertThat(refusalOf(step("lunch", "2026-09-15", ""))).contains("is not a step");
   }
 
   @Test
   void is_added_once_unless_the_first_was_a_mistake() {
     CaseView first = done(add(command("Twice Over")));
-    assertThat(messages(add(command("twice OVER", NOTIFIED))))
-        .contains("already been added, as " + first.reference());
+    assertRefused(
+        add(command("twice OVER", NOTIFIED)), "already been added, as " + first.reference());
     execute(first, new ReviewCommand.SetAside(Optional.empty(), "Wrong dates."));
     done(add(command("Twice Over", NOTIFIED)));
   }
 
   @Test
   void continues_an_imported_review_once() {
-    PastReview past =
-        new PastReview(
-            Ids.next(office.now()),
-            "RR 2026/07",
-            "rapid-review",
-            "Child K",
-            "local-review",
-            new PastReview.Dates(
-                LocalDate.of(2026, 8, 26),
-                Optional.of(LocalDate.of(2026, 9, 15)),
-                Optional.of(LocalDate.of(2026, 9, 17)),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty()),
-            List.of(),
-            "",
-            "",
-            LocalDate.of(2026, 12, 21),
-            List.of());
-    own.store()
-        .inTransaction(
-            tx -> {
-              tx.repository(HistoryRepository.class).save(office.partnership(), List.of(past));
-              return past;
-            });
+    PastReview past = pastReview("RR-7", "rapid-review", LocalDate.of(2026, 8, 26), List.of());
+    own.saveHistory(office.partnership(), List.of(past));
     Function<String, AddReviewUnderWay> continuing =
         name ->
             new AddReviewUnderWay(
@@ -282,53 +216,28 @@ class ReviewUnderWayTest {
                 List.of(),
                 Optional.of(past.id()));
     done(add(continuing.apply("Omar Reed")));
-    assertThat(messages(add(continuing.apply("Una Vale")))).contains("is already a case");
+    assertRefused(add(continuing.apply("Una Vale")), "is already a case");
   }
 
   @Test
-  void tells_lists_that_its_returns_were_collected_outside() {
-    CaseView added = done(add(command("Una Marsh", NOTIFIED, DECIDED)));
-    assertThat(casework.home().view(office.user(ANN)).orElseThrow().reviews().toString())
-        .contains(added.reference(), "returnsOutside=true");
-  }
-
-  @Test
-  void takes_no_request_for_returns_that_were_collected_outside() {
+  void lists_its_returns_as_collected_outside_and_takes_no_request_for_them() {
     CaseView added = done(add(command("Rae Holt", NOTIFIED)));
-    ReturnRequestCommand request =
-        new ReturnRequestCommand.RequestReturns(
-            REVIEW,
-            "agency-facts",
-            Set.of("police-force"),
-            List.of(),
-            Map.of(),
-            Map.of(),
-            Optional.empty(),
-            Optional.empty(),
-            Map.of(),
-            Map.of(),
-            true);
-    assertThat(
-            messages(
-                casework
-                    .returnRequests()
-                    .execute(office.user(ANN), added.reference(), request, CommandOptions.now())))
-        .contains("collected outside Candour");
+    assertThat(casework.home().view(UNIT).orElseThrow().reviews().toString())
+        .contains(added.reference(), "returnsOutside=true");
+    ReturnRequestCommand request = requestReturns("agency-facts", Set.of("police-force"));
+    assertRefused(
+        casework.returnRequests().execute(UNIT, added.reference(), request, NOW),
+        "collected outside Candour");
   }
 
   @Test
   void can_have_a_meeting_from_before_the_first_policy() {
     OnDate day = new OnDate(LocalDate.of(2026, 9, 15));
-    CommandOptions options = CommandOptions.now().reportedAt(day);
+    CommandOptions options = NOW.reportedAt(day);
     assertThat(
             done(casework
                     .meetings()
-                    .call(
-                        office.user(ANN),
-                        "safeguarding-partners",
-                        day,
-                        MeetingMode.IN_ROOM,
-                        options))
+                    .call(UNIT, "safeguarding-partners", day, MeetingMode.IN_ROOM, options))
                 .status()
                 .startsAt())
         .isEqualTo(day);
@@ -338,8 +247,8 @@ class ReviewUnderWayTest {
   void is_for_the_business_unit_only() {
     AddReviewUnderWay command = command("Not Mine");
     assertThat(casework.underWay().preview(office.user(STAFF), command)).isEmpty();
-    assertThat(messages(casework.underWay().add(office.user(STAFF), command, CommandOptions.now())))
-        .contains("Only the business unit");
+    assertRefused(
+        casework.underWay().add(office.user(STAFF), command, NOW), "Only the business unit");
   }
 
   @Test
@@ -354,21 +263,16 @@ class ReviewUnderWayTest {
         .singleElement()
         .asString()
         .endsWith("/reviewer");
-    assertThat(messages(invite(added, "stuart"))).contains("email address");
+    assertRefused(invite(added, "stuart"), "email address");
     assertThat(done(invite(added, "stuart@example.org")).link()).isPresent();
-    assertThat(messages(invite(added, "other@example.org"))).contains("no reviewer waiting");
+    assertRefused(invite(added, "other@example.org"), "no reviewer waiting");
   }
 
   @Test
   void can_have_its_reviewers_name_erased() {
     CaseView added = done(add(command("Eli Stone", DECIDED, APPOINTED)));
     long entry = status(added, APPOINTED.step()).sequence().orElseThrow();
-    CaseView erased =
-        execute(
-            added,
-            new ErasureCommand.Erase(
-                List.of(new ErasureCommand.Erase.Answer(entry, PastStep.APPOINTEE)),
-                "Wrong person."));
+    CaseView erased = execute(added, erasure(entry, PastStep.APPOINTEE));
     assertThat(erased.history().toString()).doesNotContain("Stuart Eze");
     assertThat(status(erased, APPOINTED.step()).doneOutside()).isTrue();
   }
@@ -393,21 +297,21 @@ class ReviewUnderWayTest {
                 .refer(
                     at.user(ANN),
                     referral("Early Bird"),
-                    CommandOptions.now().reportedAt(new OnDate(LocalDate.of(2026, 12, 15))))));
+                    NOW.reportedAt(new OnDate(LocalDate.of(2026, 12, 15))))));
   }
 
   private static Outcome<CommissionView> invite(CaseView view, String address) {
     return casework
         .commissions()
         .execute(
-            office.user(ANN),
+            UNIT,
             view.reference(),
             new CommissionCommand.InviteReviewer(REVIEW, "Stuart Eze", address, true),
-            CommandOptions.now());
+            NOW);
   }
 
   private static BoardOverview overview() {
-    return casework.boardOverview().view(office.user(ANN), Optional.empty()).orElseThrow();
+    return casework.boardOverview().view(UNIT, Optional.empty()).orElseThrow();
   }
 
   private static int count(Measure measure) {
@@ -437,11 +341,7 @@ class ReviewUnderWayTest {
     return new ReferralCommand.Refer(
         "rapid-review",
         "council",
-        Map.of(
-            "person-name",
-            new Value.Text(name),
-            "incident-on",
-            new Value.Moment(new OnDate(LocalDate.of(2026, 8, 24)))),
+        Map.of("person-name", words(name), "incident-on", date(LocalDate.of(2026, 8, 24))),
         Map.of());
   }
 
@@ -455,23 +355,15 @@ class ReviewUnderWayTest {
   }
 
   private static Outcome<CaseView> add(AddReviewUnderWay command) {
-    return casework.underWay().add(office.user(ANN), command, CommandOptions.now());
+    return casework.underWay().add(UNIT, command, NOW);
   }
 
   private static CaseView execute(CaseView view, CaseCommand command) {
-    return done(
-        casework
-            .cases()
-            .execute(office.user(ANN), view.reference(), command, CommandOptions.now()));
+    return office.onCase(UNIT, view.reference(), command);
   }
 
-  private static String refusal(PastStep... steps) {
-    return messages(add(command("Never Added", steps)));
-  }
-
-  private static String messages(Outcome<?> outcome) {
-    return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
+  private static String refusalOf(PastStep... steps) {
+    return refusal(add(command("Never Added", steps)));
   }
 
   private static ReviewStatus review(CaseView view) {

@@ -3,7 +3,7 @@ package org.candour.deploy.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
-import static org.candour.deploy.admin.PolicyEditingFixture.done;
+import static org.candour.deploy.fixture.Commands.done;
 
 import java.time.Duration;
 import java.time.LocalDate;

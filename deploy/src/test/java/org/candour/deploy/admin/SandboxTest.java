@@ -1,6 +1,8 @@
 package org.candour.deploy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.childReferral;
+import static org.candour.deploy.fixture.Commands.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,17 +13,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
@@ -30,13 +29,11 @@ import org.candour.application.common.store.admin.ProvisioningRepository;
 import org.candour.application.common.store.admin.SandboxPolicyRef;
 import org.candour.application.common.store.admin.SandboxRepository;
 import org.candour.application.common.store.admin.SandboxRow;
-import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.people.sandbox.SandboxService;
 import org.candour.application.people.sandbox.SandboxState;
 import org.candour.application.policy.DraftView;
-import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.deploy.database.DatabaseLogin;
-import org.candour.domain.criteria.Value;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -44,7 +41,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.sql.Sql;
 import org.candour.proof.ByteString;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -61,11 +58,10 @@ class SandboxTest {
   private static final PersonId MANAGER = new PersonId("business-manager");
   private static final String NORTH = "northshire";
 
-  private static InstallationFixture own;
+  @AutoClose private static final InstallationFixture own = InstallationFixture.create();
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.create();
     open(NORTH, ByteString.utf8(PolicyEditingFixture.smallPolicy()));
   }
 
@@ -73,40 +69,22 @@ class SandboxTest {
   private static void open(String id, ByteString text) {
     PartnershipId partnership = new PartnershipId(id);
     Framework framework = InstallationFixture.TEXTS.framework(text);
-    own.store()
-        .inTransaction(
-            tx -> {
-              TenantProvisioner.open(tx, partnership, framework, text, NOW);
-              return true;
-            });
+    own.provision(partnership, text, NOW);
     String post = framework.businessUnitPosts().iterator().next();
     String agency = framework.agencies().keySet().iterator().next();
-    new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW))
-        .appoint(
+    new TestNode(own, NOW)
+        .provisioner.appoint(
             partnership,
             List.of(InitialAppointment.ofPost(HANNAH, "Hannah Frost", agency, post)),
             LondonTime.dayOf(NOW));
-  }
-
-  @AfterAll
-  static void stop() {
-    own.close();
   }
 
   private static SandboxService sandboxing() {
     return own.sandboxes(NOW);
   }
 
-  private static PartnershipId done(Outcome<PartnershipId> begun) {
-    assertInstanceOf(Outcome.Done.class, begun, begun::toString);
-    return ((Outcome.Done<PartnershipId>) begun).result();
-  }
-
   private static Caller hannah(String partnership) {
-    return own.at(NOW)
-        .partnerships()
-        .caller(new TenantUser(new PartnershipId(partnership), HANNAH))
-        .orElseThrow();
+    return own.actingAt(NOW).caller(new TenantUser(new PartnershipId(partnership), HANNAH));
   }
 
   static List<String> partnerships() {
@@ -210,11 +188,7 @@ class SandboxTest {
         state.policySource());
     assertEquals(
         "your draft as saved on 1 June 2026 at 10am", SandboxState.describe(state.policySource()));
-    Caller inside =
-        own.at(NOW)
-            .partnerships()
-            .caller(new TenantUser(sandbox, state.plays().orElseThrow()))
-            .orElseThrow();
+    Caller inside = own.actingAt(NOW).caller(new TenantUser(sandbox, state.plays().orElseThrow()));
     assertTrue(inside.inBusinessUnit(), "its creator is in its business unit");
     String sandboxPolicy =
         own.at(NOW).partnerships().frameworks(inside.user()).get(0).text().utf8();
@@ -242,13 +216,10 @@ class SandboxTest {
 
   private static void close(String partnership, int number, boolean closed) {
     ClosingRow row = new ClosingRow(number, closed, NOW, HANNAH);
-    own.store()
-        .inTransaction(
-            tx -> {
-              tx.repository(ProvisioningRepository.class)
-                  .recordClosing(new PartnershipId(partnership), row);
-              return row;
-            });
+    own.write(
+        tx ->
+            tx.repository(ProvisioningRepository.class)
+                .recordClosing(new PartnershipId(partnership), row));
   }
 
   @Test
@@ -263,12 +234,8 @@ class SandboxTest {
   }
 
   private static String refer(TenantUser user, String name) {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid-review", "council", Map.of("child-name", new Value.Text(name)), Map.of());
-    return PolicyEditingFixture.done(
-            own.at(NOW).cases().refer(user, referral, CommandOptions.now()))
-        .reference();
+    ReferralCommand.Refer referral = childReferral("rapid-review", name);
+    return own.actingAt(NOW).refer(user, referral).reference();
   }
 
   /** Opens a sandbox, and refers a case that holds the name, with a private note on it. */
@@ -281,13 +248,7 @@ class SandboxTest {
                 .notes()
                 .save(manager, reference, "note", "Ring Ida.", Optional.empty(), false))
         .isPresent();
-    own.at(NOW)
-        .retention()
-        .execute(
-            manager,
-            new RetainedRecordId.Case(reference),
-            new RetentionCommand.PlaceHold("Practice."),
-            CommandOptions.now());
+    own.actingAt(NOW).placeHold(manager, reference);
     return sandbox;
   }
 

@@ -1,9 +1,10 @@
 package org.candour.deploy.admin;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
-import static org.candour.deploy.admin.PolicyEditingFixture.done;
-import static org.candour.deploy.admin.PolicyEditingFixture.refused;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,8 +18,7 @@ import org.candour.application.policy.PolicyImportResult;
 import org.candour.application.policy.VersionView;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,17 +31,7 @@ class StalePolicyFileTest {
   private static final LocalDate FEBRUARY = LocalDate.of(2027, 2, 1);
   private static final String SCHOOLS = "Schools and colleges";
 
-  private static InstallationFixture own;
-
-  @BeforeAll
-  static void start() throws Exception {
-    own = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    own.close();
-  }
+  @AutoClose private static final InstallationFixture own = InstallationFixture.create();
 
   private static PolicyImportResult sent(
       PolicyEditingFixture office, DraftView draft, String file) {
@@ -140,13 +130,13 @@ class StalePolicyFileTest {
     office.approved(office.changed(ANN, first, SCHOOLS, "All schools"), FEBRUARY);
 
     String further = file.replace("name: Hospitals", "name: Trusts");
-    String why = refused(office.version(ANN, proposed(further, false)));
-    assertTrue(why.contains("Two versions cannot start on the same date"), why);
-    assertFalse(why.contains("a later version"), why);
+    assertThat(refusal(office.version(ANN, proposed(further, false))))
+        .contains("Two versions cannot start on the same date")
+        .doesNotContain("a later version");
   }
 
   @Test
-  void is_proposed_on_the_version_before_it_and_leaves_nothing_behind_where_it_is_refused() {
+  void is_proposed_on_the_version_before_it_and_leaves_nothing_behind_where_it_is_refusal() {
     PolicyEditingFixture office = PolicyEditingFixture.small(own, "southfile");
     DraftView first = office.begun(office.inForce());
     String file = first.policy().text();
@@ -155,10 +145,10 @@ class StalePolicyFileTest {
     DraftView open = later.begun(later.inForce());
     int drafts = later.casework().drafts().all(later.user(ANN)).size();
 
-    String why = refused(later.version(ANN, proposed(file, false)));
+    String why = refusal(later.version(ANN, proposed(file, false)));
     assertTrue(why.contains("a later version says") && why.contains("All schools"), why);
     String broken = file.replaceFirst("who: [a-z-]+", "who: nobody-known");
-    assertTrue(refused(later.version(ANN, proposed(broken, false))).contains("nobody known"));
+    assertTrue(refusal(later.version(ANN, proposed(broken, false))).contains("nobody known"));
     assertEquals(drafts, later.casework().drafts().all(later.user(ANN)).size());
 
     VersionView waits =

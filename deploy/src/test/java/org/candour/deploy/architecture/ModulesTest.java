@@ -75,31 +75,13 @@ class ModulesTest {
 
   @Test
   void frameworks_depend_on_the_core_only() {
-    noClasses()
-        .that()
-        .resideInAPackage(CONFIG)
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(WEB, API, DEPLOY)
-        .check(ALL);
+    forbid(CONFIG, WEB, API, DEPLOY);
   }
 
   @Test
   void web_and_api_do_not_depend_on_each_other() {
-    noClasses()
-        .that()
-        .resideInAPackage(WEB)
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(API, DEPLOY)
-        .check(ALL);
-    noClasses()
-        .that()
-        .resideInAPackage(API)
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(WEB, DEPLOY)
-        .check(ALL);
+    forbid(WEB, API, DEPLOY);
+    forbid(API, WEB, DEPLOY);
   }
 
   @Test
@@ -151,6 +133,16 @@ class ModulesTest {
                 "parses a file",
                 access -> PARSERS.matcher(access.getTarget().getFullName()).find()))
         .because("UploadReader limits the memory and time that a file can take")
+        .check(ALL);
+  }
+
+  private static void forbid(String user, String... used) {
+    noClasses()
+        .that()
+        .resideInAPackage(user)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(used)
         .check(ALL);
   }
 }

@@ -1,6 +1,11 @@
 package org.candour.deploy.audittrail;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.nameAgency;
+import static org.candour.deploy.fixture.Values.NO;
+import static org.candour.deploy.fixture.Values.choice;
+import static org.candour.deploy.fixture.Values.words;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,9 +25,7 @@ import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.PaperView;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
@@ -41,8 +44,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.CloseableStore;
 import org.candour.proof.VerificationReport;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,25 +58,13 @@ class AuditTrailTest {
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final TenantUser TEAM = new TenantUser(MK, new PersonId("grace-adeyemi"));
 
-  private static DemoStoreFixture ground;
-  private static CloseableStore store;
-  private static Casework casework;
-  private static TreeHeadSigner heads;
-  private static CaseExportService exports;
+  @AutoClose
+  private static final DemoStoreFixture ground = DemoStoreFixture.on(DemoFixture.copyOfAll());
 
-  @BeforeAll
-  static void create_the_demo_cases() throws Exception {
-    ground = DemoStoreFixture.on(DemoFixture.copyOfAll());
-    store = ground.store();
-    casework = ground.casework();
-    heads = ground.heads();
-    exports = ground.exports();
-  }
-
-  @AfterAll
-  static void close() {
-    ground.close();
-  }
+  private static final CloseableStore store = ground.store();
+  private static final Casework casework = ground.casework();
+  private static final TreeHeadSigner heads = ground.heads();
+  private static final CaseExportService exports = ground.exports();
 
   /** Returns one business unit user of each partnership. */
   private static List<TenantUser> people() {
@@ -104,7 +94,7 @@ class AuditTrailTest {
     // a case with no erasures or files, because those cannot be copied
     String model =
         casework.lists().cases(TEAM, "", 1).rows().stream()
-            .map(row -> casework.cases().view(TEAM, row.reference()).orElseThrow())
+            .map(row -> ground.view(TEAM, row.reference()))
             .filter(v -> v.history().stream().noneMatch(e -> e.event() instanceof ValuesErased))
             .filter(v -> v.history().stream().allMatch(e -> e.event().attachedFile().isEmpty()))
             .findFirst()
@@ -148,8 +138,7 @@ class AuditTrailTest {
         assertEquals(List.of(), checked.faults(), row.reference());
         assertEquals(List.of(), checked.notes(), row.reference());
         cases++;
-        for (JournalEntry entry :
-            casework.cases().view(user, row.reference()).orElseThrow().history()) {
+        for (JournalEntry entry : ground.view(user, row.reference()).history()) {
           if (!(entry.event() instanceof DecisionEvent.DecisionMade
               || entry.event() instanceof DecisionEvent.DisagreementSettled)) {
             continue;
@@ -202,7 +191,7 @@ class AuditTrailTest {
     assertTrue(exports.ofCase(elsewhere, reference).isEmpty());
     assertTrue(exports.ofCase(new TenantUser(MK, elsewhere.person()), reference).isEmpty());
     assertTrue(exports.ofDecision(TEAM, reference, 1).isEmpty(), "entry 1 is no decision");
-    String id = casework.cases().view(TEAM, reference).orElseThrow().id();
+    String id = ground.view(TEAM, reference).id();
     exports.ofCase(TEAM, reference);
     Set<ReadKind> opened = EnumSet.noneOf(ReadKind.class);
     store.inTransaction(tx -> tx.requests().reads(MK, id, 1)).forEach(r -> opened.add(r.kind()));
@@ -214,30 +203,28 @@ class AuditTrailTest {
     PartnershipId partnership = new PartnershipId("stockport");
     TenantUser team = new TenantUser(partnership, new PersonId("ben-yardley"));
     TenantUser other = new TenantUser(partnership, new PersonId("chloe-benson"));
-    Value text = new Value.Text("Told in confidence.");
+    Value text = words("Told in confidence.");
     ReferralCommand.Refer form =
         new ReferralCommand.Refer(
             "case-referral",
             "police-service",
-            Map.of("scr-likely", new Value.YesNo(false)),
+            Map.of("scr-likely", NO),
             Map.of(
                 "reason", text,
                 "safeguarding-lead", text,
                 "lead-view", text,
                 "significant-learning", text,
-                "child-name", new Value.Text("Child Larch"),
+                "child-name", words("Child Larch"),
                 "family", new Value.Nil(),
-                "incident-kind", new Value.Choice("critical-incident"),
+                "incident-kind", choice("critical-incident"),
                 "summary", text));
-    String reference =
-        DemoStoreFixture.done(casework.cases().refer(team, form, CommandOptions.now())).reference();
+    String reference = ground.refer(team, form).reference();
     assertTrue(exports.ofCase(other, reference).isEmpty(), "it does not concern their agency");
-    CaseCommand named =
-        new AgencyCommand.NameAgencies("review-1", Set.of("safeguarding-children-unit"));
-    DemoStoreFixture.done(casework.cases().execute(team, reference, named, CommandOptions.now()));
-    CaseView seen = casework.cases().view(other, reference).orElseThrow();
+    CaseCommand named = nameAgency("safeguarding-children-unit");
+    ground.onCase(team, reference, named);
+    CaseView seen = ground.view(other, reference);
     long referral =
-        casework.cases().view(team, reference).orElseThrow().history().stream()
+        ground.view(team, reference).history().stream()
             .filter(entry -> entry.event() instanceof ReviewOpened)
             .findFirst()
             .orElseThrow()
@@ -245,12 +232,12 @@ class AuditTrailTest {
     assertTrue(seen.history().stream().noneMatch(entry -> entry.sequence() == referral));
     assertFalse(seen.papers().get(0).against().isEmpty(), "they are told that it is for others");
     PaperView withheld =
-        casework.cases().paper(other, reference, "review-1", "referral-form").orElseThrow();
+        casework.cases().paper(other, reference, REVIEW, "referral-form").orElseThrow();
     assertEquals(List.of(), withheld.drawn());
     PaperView shown =
-        casework.cases().paper(team, reference, "review-1", "referral-form").orElseThrow();
+        casework.cases().paper(team, reference, REVIEW, "referral-form").orElseThrow();
     assertTrue(shown.drawn().toString().contains("Told in confidence."), shown.drawn()::toString);
-    assertTrue(casework.cases().paper(team, reference, "review-1", "no-such-paper").isEmpty());
+    assertTrue(casework.cases().paper(team, reference, REVIEW, "no-such-paper").isEmpty());
     Set<String> papers = new HashSet<>();
     store
         .inTransaction(tx -> tx.requests().reads(partnership, seen.id(), 1))

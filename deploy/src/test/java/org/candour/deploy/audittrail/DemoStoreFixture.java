@@ -1,5 +1,13 @@
 package org.candour.deploy.audittrail;
 
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.NO;
+import static org.candour.deploy.fixture.Values.YES;
+import static org.candour.deploy.fixture.Values.choice;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.words;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +27,6 @@ import java.util.zip.ZipInputStream;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.Store;
@@ -28,9 +35,8 @@ import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.demo.DemoFixture;
-import org.candour.domain.criteria.Value;
+import org.candour.deploy.fixture.CaseworkFixture;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.time.OnDate;
 import org.candour.persistence.CloseableStore;
 import org.candour.persistence.Schema;
 import org.candour.proof.ExportVerifier;
@@ -48,10 +54,10 @@ record DemoStoreFixture(
     TreeHeadSigner heads,
     CaseExportService exports,
     TreeHeadDirectory folder)
-    implements AutoCloseable {
+    implements CaseworkFixture, AutoCloseable {
 
   static DemoStoreFixture on(DemoFixture demo) {
-    Store store = demo.installation.store();
+    Store store = demo.store;
     TreeHeadDirectory folder = new TreeHeadDirectory(demo.installation.heads());
     TreeHeadSigner heads = new TreeHeadSigner(store, SigningKey.generate(), folder, demo.clock);
     return new DemoStoreFixture(
@@ -111,26 +117,19 @@ record DemoStoreFixture(
                     "child-rapid-review",
                     "mkcc",
                     Map.of(
-                        "subject", new Value.Choice("child"),
-                        "subject-name", new Value.Text(name),
-                        "born", new Value.Moment(new OnDate(LocalDate.of(2024, 3, 11))),
-                        "died", new Value.YesNo(false),
-                        "seriously-harmed", new Value.YesNo(true),
-                        "abuse", new Value.Choice("suspected"),
-                        "place", new Value.Choice("our-area")),
-                    Map.of("reason", new Value.Text(name + " was taken to hospital."))),
+                        "subject", choice("child"),
+                        "subject-name", words(name),
+                        "born", date(LocalDate.of(2024, 3, 11)),
+                        "died", NO,
+                        "seriously-harmed", YES,
+                        "abuse", choice("suspected"),
+                        "place", choice("our-area")),
+                    Map.of("reason", words(name + " was taken to hospital."))),
                 keyed("refer-" + System.nanoTime())));
   }
 
   static CommandOptions keyed(String key) {
-    return CommandOptions.now().withKey(Optional.of(key));
-  }
-
-  static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
+    return NOW.withKey(Optional.of(key));
   }
 
   long count(String sql) throws SQLException {

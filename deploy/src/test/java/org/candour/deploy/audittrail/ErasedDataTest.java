@@ -1,8 +1,12 @@
 package org.candour.deploy.audittrail;
 
-import static org.candour.deploy.audittrail.DemoStoreFixture.done;
 import static org.candour.deploy.audittrail.DemoStoreFixture.file;
 import static org.candour.deploy.audittrail.DemoStoreFixture.keyed;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.answersContaining;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Values.words;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +14,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
@@ -26,7 +29,6 @@ import org.candour.application.meetings.BodyView;
 import org.candour.application.people.PeopleView;
 import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.deploy.demo.DemoFixture;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ErasureEvent;
@@ -37,8 +39,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.proof.VerificationReport;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,70 +55,34 @@ class ErasedDataTest {
   private static final String NAME = "Zebedee Quillfeather";
   private static final String REASON = "Erasure granted on 3 March.";
 
-  private DemoStoreFixture ground;
-  private Casework casework;
+  @AutoClose
+  private final DemoStoreFixture ground = DemoStoreFixture.on(DemoFixture.withPeople(MK.value()));
 
-  @BeforeEach
-  void create_the_demo_cases() throws Exception {
-    ground = DemoStoreFixture.on(DemoFixture.copyOf(MK.value()));
-    casework = ground.casework();
-  }
-
-  @AfterEach
-  void close() {
-    ground.close();
-  }
-
-  /** Returns the location of every answer in the case that contains the name. */
-  private static List<ErasureCommand.Erase.Answer> named(CaseView view, String name) {
-    List<ErasureCommand.Erase.Answer> answers = new ArrayList<>();
-    view.history()
-        .forEach(
-            e ->
-                e.event()
-                    .answers()
-                    .forEach(
-                        (field, value) -> {
-                          if (value.displayText().contains(name)) {
-                            answers.add(new ErasureCommand.Erase.Answer(e.sequence(), field));
-                          }
-                        }));
-    return answers;
-  }
+  private final Casework casework = ground.casework();
 
   @Test
   void of_a_case() throws IOException, SQLException {
     CaseView view = ground.refer(TEAM, NAME);
     String reference = view.reference();
     view =
-        done(
-            casework
-                .cases()
-                .execute(
-                    TEAM,
-                    reference,
-                    new CorrectionCommand.Correct(
-                        2, "subject-name", new Value.Text(NAME + " the second")),
-                    keyed("correct-" + System.nanoTime())));
+        ground.onCase(
+            TEAM,
+            reference,
+            new CorrectionCommand.Correct(2, "subject-name", words(NAME + " the second")),
+            keyed("correct-" + System.nanoTime()));
     ground.heads().signIfChanged(MK);
-    List<ErasureCommand.Erase.Answer> all = named(view, NAME);
+    List<ErasureCommand.Erase.Answer> all = answersContaining(view, NAME);
     assertEquals(3, all.size(), all.toString());
     assertFalse(ground.columnsContaining(NAME).isEmpty(), "the search finds it while it is there");
     assertTrue(replies(reference) > 0);
 
     CaseView after =
-        done(
-            casework
-                .cases()
-                .execute(
-                    TEAM,
-                    reference,
-                    new ErasureCommand.Erase(all, REASON),
-                    CommandOptions.now().withVersionTag(view.tag())));
+        ground.onCase(
+            TEAM, reference, new ErasureCommand.Erase(all, REASON), NOW.withVersionTag(view.tag()));
 
     assertEquals(List.of(), ground.columnsContaining(NAME));
     assertEquals(0, replies(reference));
-    assertEquals(List.of(), named(after, NAME));
+    assertEquals(List.of(), answersContaining(after, NAME));
     JournalEntry last = after.history().get(after.history().size() - 1);
     assertEquals(3, ((ErasureEvent.ValuesErased) last.event()).erased().size());
     assertEquals(TEAM.person(), last.metadata().by().person());
@@ -154,17 +119,13 @@ class ErasedDataTest {
             .filter(w -> casework.cases().view(w, view.reference()).isPresent())
             .findFirst()
             .orElseThrow();
-    ErasureCommand.Erase erase = new ErasureCommand.Erase(named(view, other), "Because.");
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(answersContaining(view, other), "Because.");
+    assertTrue(ground.attempt(somebody, view.reference(), erase) instanceof Outcome.Refused);
     assertTrue(
-        casework.cases().execute(somebody, view.reference(), erase, CommandOptions.now())
-            instanceof Outcome.Refused);
-    assertTrue(
-        casework
-                .cases()
-                .execute(TEAM, view.reference(), erase, CommandOptions.now().withVersionTag("0000"))
+        casework.cases().execute(TEAM, view.reference(), erase, NOW.withVersionTag("0000"))
             instanceof Outcome.Changed);
-    assertEquals(
-        2, named(casework.cases().view(TEAM, view.reference()).orElseThrow(), other).size());
+    assertEquals(2, answersContaining(ground.view(TEAM, view.reference()), other).size());
   }
 
   private long replies(String reference) throws SQLException {
@@ -208,23 +169,19 @@ class ErasedDataTest {
 
     ErasureCommand.Erase erase = new ErasureCommand.Erase(all, REASON);
     TenantUser other = other();
+    assertTrue(casework.people().execute(other, erase, NOW) instanceof Outcome.Refused);
     assertTrue(
-        casework.people().execute(other, erase, CommandOptions.now()) instanceof Outcome.Refused);
-    assertTrue(
-        casework.people().execute(TEAM, erase, CommandOptions.now().withVersionTag("0000"))
+        casework.people().execute(TEAM, erase, NOW.withVersionTag("0000"))
             instanceof Outcome.Changed);
     PeopleView after =
-        done(
-            casework
-                .people()
-                .execute(TEAM, erase, CommandOptions.now().withVersionTag(people().tag())));
+        done(casework.people().execute(TEAM, erase, NOW.withVersionTag(people().tag())));
 
     assertEquals(List.of(), ground.columnsContaining(name));
     assertEquals(0, replies("people"));
     assertEquals("Name erased", after.names().get(person.value()));
     assertTrue(after.roster().knows(person), "they are still somebody");
     assertTrue(
-        casework.people().execute(TEAM, erase, CommandOptions.now().withVersionTag(people().tag()))
+        casework.people().execute(TEAM, erase, NOW.withVersionTag(people().tag()))
             instanceof Outcome.Refused,
         "once");
     ground.heads().signIfChanged(MK);
@@ -254,15 +211,10 @@ class ErasedDataTest {
     assertFalse(ground.columnsContaining(note).isEmpty(), "the search finds it while it is there");
     JournalEntry entry = view.done().get(0);
     assertEquals(note, entry.event().answers().get(DutyEvent.DutyDone.NOTE).displayText());
-    ErasureCommand.Erase erase =
-        new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(entry.sequence(), DutyEvent.DutyDone.NOTE)),
-            REASON);
-    assertTrue(
-        casework.duties().erase(other(), DUTY, erase, CommandOptions.now())
-            instanceof Outcome.Refused);
+    ErasureCommand.Erase erase = erasure(entry.sequence(), DutyEvent.DutyDone.NOTE);
+    assertTrue(casework.duties().erase(other(), DUTY, erase, NOW) instanceof Outcome.Refused);
 
-    BodyView after = done(casework.duties().erase(TEAM, DUTY, erase, CommandOptions.now()));
+    BodyView after = done(casework.duties().erase(TEAM, DUTY, erase, NOW));
 
     assertEquals(List.of(), ground.columnsContaining(note));
     assertEquals(view.done().size(), after.done().size(), "that it was done stays");
@@ -279,21 +231,17 @@ class ErasedDataTest {
                 .duties()
                 .recordDone(TEAM, new DutyCommand.DoDuty(DUTY, Optional.of(note)), reported(1)));
     long sequence = view.done().get(0).sequence();
-    BodyView back =
-        done(casework.duties().withdraw(TEAM, withdrawal(DUTY, sequence), CommandOptions.now()));
+    BodyView back = done(casework.duties().withdraw(TEAM, withdrawal(DUTY, sequence), NOW));
     assertEquals(
         List.of(sequence),
         back.notCounted().stream().map(JournalEntry::sequence).limit(1).toList(),
         note);
-    ErasureCommand.Erase erase =
-        new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(sequence, DutyEvent.DutyDone.NOTE)), REASON);
-    done(casework.duties().erase(TEAM, DUTY, erase, CommandOptions.now()));
+    ErasureCommand.Erase erase = erasure(sequence, DutyEvent.DutyDone.NOTE);
+    done(casework.duties().erase(TEAM, DUTY, erase, NOW));
     assertEquals(List.of(), ground.columnsContaining(note));
     for (long later = sequence; later < sequence + 4; later++) {
       assertTrue(
-          casework.duties().withdraw(TEAM, withdrawal(DUTY, later), CommandOptions.now())
-              instanceof Outcome.Refused,
+          casework.duties().withdraw(TEAM, withdrawal(DUTY, later), NOW) instanceof Outcome.Refused,
           "neither what was taken back, nor that, nor the erasure is taken back");
     }
   }

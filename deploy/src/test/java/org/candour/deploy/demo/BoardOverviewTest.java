@@ -1,8 +1,16 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.demo.ReportingFixture.user;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.agreeActions;
+import static org.candour.deploy.fixture.Commands.agreed;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.NO;
+import static org.candour.deploy.fixture.Values.YES;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.pastReview;
+import static org.candour.deploy.fixture.Values.user;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,20 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.matters.MatterView;
-import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AddReviewUnderWay;
-import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.board.BoardOverviewService;
@@ -35,7 +39,6 @@ import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.Total;
-import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.work.home.HomeView;
 import org.candour.document.write.chart.Chart;
@@ -44,13 +47,10 @@ import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.PastStep;
-import org.candour.domain.time.OnDate;
-import org.candour.engine.summary.ActionSummary;
 import org.candour.web.reporting.board.BoardOverviewPage;
 import org.candour.web.reporting.board.ReviewLogPage;
 import org.candour.web.reporting.history.OpenActionsPage;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,19 +62,11 @@ class BoardOverviewTest {
   private static final TenantUser MK = user("mk-together", "grace-adeyemi");
   private static final TenantUser MEMBER = user("mk-together", "dev-sandhu");
 
-  private static ReportingFixture fixture;
-  private static BoardOverviewService overviews;
+  @AutoClose
+  private static final ReportingFixture fixture =
+      new ReportingFixture("mk-together", "kent", "stockport");
 
-  @BeforeAll
-  static void start() throws Exception {
-    fixture = new ReportingFixture("mk-together", "kent", "stockport");
-    overviews = fixture.casework.boardOverview();
-  }
-
-  @AfterAll
-  static void stop() {
-    fixture.close();
-  }
+  private static final BoardOverviewService overviews = fixture.casework.boardOverview();
 
   @Test
   void omits_every_empty_part() {
@@ -122,13 +114,7 @@ class BoardOverviewTest {
 
   @Test
   void home_and_the_actions_page_have_the_overviews_totals() {
-    fixture.importReviews(
-        MK,
-        2,
-        "child-rapid-review",
-        "lcspr",
-        LocalDate.of(2025, 9, 1),
-        ActionSummary.Status.IN_PROGRESS);
+    fixture.importWithOpenActions(MK, 2, "child-rapid-review", "lcspr", LocalDate.of(2025, 9, 1));
     HomeView chair = fixture.casework.home().view(user("mk-together", "karen-shaw")).orElseThrow();
     HomeView.Timeliness timeliness = chair.timeliness().orElseThrow();
     int overdue =
@@ -149,33 +135,12 @@ class BoardOverviewTest {
   @Test
   void the_board_paper_names_the_risk_and_lists_every_overdue_action() {
     String reference = view(MK, "2026-04").topics().liveReviews().rows().get(0).get(0);
-    String name =
-        CaseSubject.of(
-                fixture.casework.cases().view(MK, reference).orElseThrow().assessment().facts())
-            .names()
-            .get(0);
-    List<ActionCommand.AgreeActions.Agreed> actions =
-        Stream.of("Audit the rota.", "Write to the family of " + name)
-            .map(
-                text ->
-                    new ActionCommand.AgreeActions.Agreed(
-                        text,
-                        "icb",
-                        Optional.empty(),
-                        ReportingFixture.TODAY,
-                        Optional.of("An audit shows it."),
-                        Optional.empty()))
-            .toList();
-    done(
-        fixture
-            .casework
-            .cases()
-            .execute(
-                MK,
-                reference,
-                new ActionCommand.AgreeActions(
-                    "review-1", Optional.empty(), Optional.empty(), Optional.empty(), actions),
-                CommandOptions.now().confirmingMatches("The owner must know whom to write to.")));
+    String name = CaseSubject.of(fixture.view(MK, reference).assessment().facts()).names().get(0);
+    CaseCommand actions =
+        agreeActions(
+            agreed("Audit the rota.", "icb", ReportingFixture.TODAY),
+            agreed("Write to the family of " + name, "icb", ReportingFixture.TODAY));
+    fixture.onCase(MK, reference, actions, NOW.confirmingMatches("The owner must know."));
     fixture.advance(Duration.ofDays(1));
     String risk =
         fixture
@@ -233,36 +198,15 @@ class BoardOverviewTest {
   }
 
   private static String highlight(String type) {
-    return text(
-        fixture.casework.periodReports().paper(MK, new ReportKey(type, "2026-04")).orElseThrow());
+    return text(fixture.periodReport(MK, type, "2026-04"));
   }
 
   @Test
   void withholds_a_rare_type_of_harm_but_no_practice_theme_or_timeliness() {
     LocalDate received = LocalDate.of(2015, 5, 5);
     fixture.importReviews(MK, 3, "child-rapid-review", "lcspr", received);
-    Optional<LocalDate> none = Optional.empty();
-    PastReview harm =
-        new PastReview(
-            "harm",
-            "OLD-H",
-            "child-rapid-review",
-            "",
-            "",
-            new PastReview.Dates(received, none, none, none, none, none),
-            List.of("sexual-abuse"),
-            "",
-            "",
-            ReportingFixture.TODAY,
-            List.of());
-    fixture
-        .installation
-        .store()
-        .inTransaction(
-            tx -> {
-              tx.repository(HistoryRepository.class).save(MK.partnership(), List.of(harm));
-              return true;
-            });
+    PastReview harm = pastReview("OLD-H", "child-rapid-review", received, List.of("sexual-abuse"));
+    fixture.installation.saveHistory(MK.partnership(), List.of(harm));
 
     assertThat(view(MK, "2015-04").topics().themes().rows())
         .contains(List.of("Sexual abuse", "0", "0", "1"));
@@ -282,19 +226,13 @@ class BoardOverviewTest {
   void counts_a_referral_and_its_follow_on_review_once() {
     TenantUser unit = user("kent", "diane-whitlock");
     LocalDate received = LocalDate.of(2026, 5, 5);
-    Value day = new Value.Moment(new OnDate(received));
+    Value day = date(received);
     String agency = "county-council";
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
             "rapid-review",
             agency,
-            Map.of(
-                "child-name",
-                new Value.Text("Ola Finch"),
-                "incident-on",
-                day,
-                "panel-notified",
-                new Value.YesNo(true)),
+            Map.of("child-name", words("Ola Finch"), "incident-on", day, "panel-notified", YES),
             Map.of());
     PastStep decided =
         new PastStep("decision", false, received.plusDays(7), Optional.of("lcspr"), Map.of());
@@ -306,7 +244,7 @@ class BoardOverviewTest {
                     unit,
                     new AddReviewUnderWay(
                         referral, received, List.of(decided), List.of(), Optional.empty()),
-                    CommandOptions.now()))
+                    NOW))
             .reference();
     List<Total> once =
         Stream.of(Measure.REFERRALS, Measure.DECISIONS, Measure.OPEN, Measure.REVIEWS_UNDER_WAY)
@@ -314,19 +252,14 @@ class BoardOverviewTest {
             .toList();
     assertThat(view(unit, "2026-04").totals()).containsAll(once);
 
-    done(
-        fixture
-            .casework
-            .cases()
-            .execute(
-                unit,
-                reference,
-                new ReviewCommand.OpenReview(
-                    "practice-review",
-                    agency,
-                    Map.of("panel-notified", new Value.YesNo(false)),
-                    Map.of("why-criteria", new Value.Text("The rapid review decided so."))),
-                CommandOptions.now()));
+    fixture.onCase(
+        unit,
+        reference,
+        new ReviewCommand.OpenReview(
+            "practice-review",
+            agency,
+            Map.of("panel-notified", NO),
+            Map.of("why-criteria", words("The rapid review decided so."))));
 
     assertThat(view(unit, "2026-04").totals()).containsAll(once);
   }
@@ -336,15 +269,7 @@ class BoardOverviewTest {
     TenantUser director = user("mk-together", "helen-marsh");
     ReviewLog before = overviews.log(director, Optional.empty()).orElseThrow();
     String reference = before.entries().get(0).review().reference();
-    done(
-        fixture
-            .casework
-            .access()
-            .execute(
-                MK,
-                reference,
-                new AccessCommand.DeclareConflict(director.person(), "A neighbour."),
-                CommandOptions.now()));
+    fixture.declareConflict(MK, reference, director.person());
 
     ReviewLog after = overviews.log(director, Optional.empty()).orElseThrow();
     assertThat(after.entries()).hasSize(before.entries().size() - 1);
@@ -375,8 +300,7 @@ class BoardOverviewTest {
   void a_chair_sees_exact_figures_of_imported_history_but_none_of_its_text() {
     TenantUser chair = user("kent", "steven-barnes");
     TenantUser unit = user("kent", "diane-whitlock");
-    fixture.importReviews(
-        unit, 2, firstType(unit), "", LocalDate.of(2025, 9, 1), ActionSummary.Status.IN_PROGRESS);
+    fixture.importWithOpenActions(unit, 2, firstType(unit), "", LocalDate.of(2025, 9, 1));
 
     BoardOverview overview = view(chair, "2026-04");
     assertThat(overview.topics().actions().headline()).endsWith("owns all 2 overdue actions");
@@ -424,47 +348,31 @@ class BoardOverviewTest {
   }
 
   @Test
-  void the_comparison_counts_an_overdue_action_of_a_review_that_ended_long_before()
-      throws Exception {
-    try (ReportingFixture own = new ReportingFixture("stockport")) {
-      TenantUser unit = user("stockport", "fiona-grant");
-      IntSupplier overdue =
-          () ->
-              own.casework
-                  .comparisons()
-                  .compare(unit, Comparison.Choice.of(Comparison.ALL_TYPES))
-                  .orElseThrow()
-                  .partnerships()
-                  .get(0)
-                  .count(Measure.ACTIONS_OVERDUE);
-      int before = overdue.getAsInt();
+  void the_comparison_counts_an_overdue_action_of_a_review_that_ended_long_before() {
+    Comparison.Choice all = Comparison.Choice.of(Comparison.ALL_TYPES);
+    int before = compared(all).count(Measure.ACTIONS_OVERDUE);
 
-      own.importReviews(
-          unit,
-          1,
-          "case-referral",
-          "malr",
-          LocalDate.of(2015, 5, 1),
-          ActionSummary.Status.IN_PROGRESS);
+    fixture.importWithOpenActions(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2005, 5, 1));
 
-      assertThat(overdue.getAsInt()).isEqualTo(before + 1);
-    }
+    assertThat(compared(all).count(Measure.ACTIONS_OVERDUE)).isEqualTo(before + 1);
+  }
+
+  private static PartnershipFigures compared(Comparison.Choice choice) {
+    TenantUser scrutineer = user("mk-together", "imran-qureshi");
+    return fixture
+        .casework
+        .comparisons()
+        .compare(scrutineer, choice)
+        .orElseThrow()
+        .partnerships()
+        .get(0);
   }
 
   @Test
   void the_comparison_counts_an_adult_decision_in_the_reporting_year_in_which_it_was_made() {
     fixture.importReviews(MK, 1, "adult-rapid-review", "sar", LocalDate.of(2022, 3, 31));
     Function<String, PartnershipFigures> in =
-        year ->
-            fixture
-                .casework
-                .comparisons()
-                .compare(
-                    user("mk-together", "imran-qureshi"),
-                    new Comparison.Choice(year, "1", "adult review"))
-                .orElseThrow()
-                .partnerships()
-                .get(0);
+        year -> compared(new Comparison.Choice(year, "1", "adult review"));
 
     assertThat(List.of(Measure.REFERRALS, Measure.DECISIONS))
         .map(in.apply("2021-04")::count)
@@ -475,41 +383,17 @@ class BoardOverviewTest {
   }
 
   @Test
-  void the_stored_figures_follow_each_change_on_the_same_day() throws Exception {
-    try (ReportingFixture own = new ReportingFixture("mk-together")) {
-      Supplier<List<PaperBlock>> figures =
-          () -> own.casework.boardOverview().today(MK).orElseThrow().paper().figures();
-      List<Runnable> changes =
-          List.of(
-              () ->
-                  own.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2025, 9, 1)),
-              () ->
-                  done(
-                      own.casework
-                          .cases()
-                          .execute(
-                              MK,
-                              "MK-2026-0003",
-                              new ActionCommand.AgreeActions(
-                                  "review-1",
-                                  Optional.empty(),
-                                  Optional.empty(),
-                                  Optional.empty(),
-                                  List.of(
-                                      new ActionCommand.AgreeActions.Agreed(
-                                          "Audit.",
-                                          "icb",
-                                          Optional.empty(),
-                                          ReportingFixture.TODAY,
-                                          Optional.of("It is done."),
-                                          Optional.empty()))),
-                              CommandOptions.now())));
-      for (Runnable change : changes) {
-        List<PaperBlock> before = figures.get();
-        change.run();
-        assertThat(figures.get()).isNotEqualTo(before);
-      }
-    }
+  void the_stored_figures_follow_each_change_on_the_same_day() {
+    Supplier<List<PaperBlock>> figures = () -> overviews.today(MK).orElseThrow().paper().figures();
+    List<PaperBlock> before = figures.get();
+
+    fixture.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2025, 9, 1));
+    List<PaperBlock> imported = figures.get();
+    LocalDate due = ReportingFixture.TODAY.plusDays(7);
+    fixture.onCase(MK, "MK-2026-0003", agreeActions(agreed("Audit.", "icb", due)));
+
+    assertThat(imported).isNotEqualTo(before);
+    assertThat(figures.get()).isNotEqualTo(imported);
   }
 
   private static GeneratedPaper paper(TenantUser user, boolean forPublication) {

@@ -1,27 +1,26 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Values.user;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.candour.application.Casework;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.fixture.ManualClock;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.document.write.chart.Chart;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,8 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @DisplayName("The whole demo, seeded on an awkward day")
 class DemoAnyDayTest {
-  private static final TenantUser MANAGER =
-      new TenantUser(new PartnershipId("mk-together"), new PersonId("grace-adeyemi"));
+  private static final TenantUser MANAGER = user("mk-together", "grace-adeyemi");
 
   @ParameterizedTest
   @ValueSource(
@@ -41,14 +39,11 @@ class DemoAnyDayTest {
         "2035-03-31T23:30:00Z" // Sunday 1 April, 00:30 in summer time, with no known bank holidays
       })
   void is_complete_and_has_something_to_show(Instant start) throws Exception {
-    AtomicLong millis = new AtomicLong();
-    InstantSource clock = () -> start.plusMillis(millis.getAndIncrement());
-    FileStorageConfig files =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    InstantSource clock = new ManualClock(start, Duration.ofMillis(1));
     try (InstallationFixture installation = InstallationFixture.create()) {
       DemoPartnershipWriter writer =
           new DemoPartnershipWriter(
-              null, installation.store(), InstallationFixture.TEXTS, clock, files);
+              null, installation.store(), InstallationFixture.TEXTS, clock, TestNode.STORAGE);
 
       assertThat(
               DemoUser.partnerships(DemoUser.everyone()).stream()

@@ -1,6 +1,7 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.REVIEW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,24 +12,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
-import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.letters.LetterKind;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.ReferredText;
 import org.candour.application.common.lists.ListRows;
-import org.candour.application.common.request.QueryRunner;
 import org.candour.application.meetings.packs.PackListView;
-import org.candour.application.meetings.packs.PackPdfGenerator;
-import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.contacts.ContactLetter;
-import org.candour.application.reviews.publication.PublicPageService;
-import org.candour.application.reviews.publication.PublicationService;
 import org.candour.application.reviews.publication.ReleaseView;
+import org.candour.deploy.fixture.Values;
 import org.candour.document.write.pdf.FrontSection;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -38,7 +34,7 @@ import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.http.DemoSignIns;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -52,43 +48,26 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DemoContentTest {
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final TenantUser MANAGER = user("grace-adeyemi");
-  private static final String REVIEW = "review-1";
 
-  private static DemoFixture demo;
-  private static Casework casework;
-  private static QueryRunner queries;
-  private static AttachmentService attachments;
-  private static PublicationService publications;
-  private static PublicPageService publicPage;
-  private static PackService packs;
-  private static PackPdfGenerator generator;
+  @AutoClose private static final DemoFixture demo = DemoFixture.copyOfAll();
+  private static final Casework casework = demo.casework;
+
   private static String theCase;
 
   @BeforeAll
   static void start() throws Exception {
-    demo = DemoFixture.copyOfAll();
-    casework = demo.casework;
-    attachments = demo.attachments;
-    packs = demo.packs;
-    publications = demo.publications;
-    publicPage = demo.publicPage;
+
     demo.provisioner
         .bundled()
         .forEach(new DemoHistory(demo.provisioner, casework, demo.seeder)::seed);
-    queries = new QueryRunner(demo.installation.store(), demo.cache, demo.clock);
-    generator =
-        new PackPdfGenerator(
-            demo.installation.store(), demo.cache, demo.clock, demo.storage, demo.packTrigger);
-    generator.run("node", true);
+
+    demo.packPdfs.run("node", true);
     theCase = reference("Kayla Brennan");
   }
 
   private static List<ReviewSummary> history(String partnership, String manager) {
-    return queries
-        .read(
-            new TenantUser(new PartnershipId(partnership), new PersonId(manager)),
-            request -> new ReviewSummaryQuery(request).read())
-        .orElseThrow()
+    return demo
+        .read(Values.user(partnership, manager), request -> new ReviewSummaryQuery(request).read())
         .reviews()
         .stream()
         .filter(ReviewSummary::imported)
@@ -134,9 +113,7 @@ class DemoContentTest {
   @Test
   void a_live_review_is_summarised_with_its_limit_outcome_and_publication() {
     assertThat(
-            queries
-                .read(user("grace-adeyemi"), request -> new ReviewSummaryQuery(request).read())
-                .orElseThrow()
+            demo.read(user("grace-adeyemi"), request -> new ReviewSummaryQuery(request).read())
                 .reviews())
         .filteredOn(review -> !review.imported() && review.published().isPresent())
         .isNotEmpty()
@@ -148,17 +125,12 @@ class DemoContentTest {
             });
   }
 
-  @AfterAll
-  static void stop() {
-    demo.close();
-  }
-
   private static TenantUser user(String person) {
     return new TenantUser(MK, new PersonId(person));
   }
 
   private static String reference(String about) {
-    return casework.lists().find(MANAGER, about, 1).rows().get(0).reference();
+    return demo.caseOf(MANAGER, about);
   }
 
   static List<DemoSignIns.Role> cards() {
@@ -179,9 +151,8 @@ class DemoContentTest {
   @Test
   void finds_one_delayed_review_whose_family_letter_gives_no_details() {
     new DemoPromises(casework).assertOneReviewIsDelayed();
-    TenantUser unit = new TenantUser(new PartnershipId("dudley"), new PersonId("angela-dunn"));
-    String reference =
-        casework.lists().find(unit, "Harold Nightingale", 1).rows().get(0).reference();
+    TenantUser unit = Values.user("dudley", "angela-dunn");
+    String reference = demo.caseOf(unit, "Harold Nightingale");
     assertThat(
             casework
                 .contacts()
@@ -204,7 +175,7 @@ class DemoContentTest {
   @Test
   void opens_files_of_three_kinds() throws IOException {
     AttachmentTarget target = new AttachmentTarget.InCase(theCase);
-    List<FileView> files = attachments.list(MANAGER, target).orElseThrow().files();
+    List<FileView> files = demo.attachments.list(MANAGER, target).orElseThrow().files();
     Set<String> endings =
         files.stream()
             .map(file -> file.name().replaceFirst(".*\\.", ""))
@@ -212,7 +183,7 @@ class DemoContentTest {
     assertEquals(Set.of("pdf", "docx", "xlsx"), endings);
     for (FileView file : files) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      attachments.open(MANAGER, target, file.id()).orElseThrow().writeTo(out);
+      demo.attachments.open(MANAGER, target, file.id()).orElseThrow().writeTo(out);
       assertEquals(file.file().length(), out.size(), file.name());
     }
   }
@@ -232,7 +203,9 @@ class DemoContentTest {
             .findFirst()
             .orElseThrow();
     PackListView all =
-        packs.list(MANAGER, new PackTarget.OfMeeting(next.body(), next.meeting())).orElseThrow();
+        demo.packs
+            .list(MANAGER, new PackTarget.OfMeeting(next.body(), next.meeting()))
+            .orElseThrow();
     assertEquals(1, all.packs().size());
     assertTrue(all.packs().get(0).pages() > 3, all.packs().toString());
     assertEquals(0, all.newParts());
@@ -241,10 +214,14 @@ class DemoContentTest {
   @Test
   void finds_one_review_published_and_one_in_which_the_search_finds_a_name() {
     assertTrue(
-        publicPage.site(MK).orElseThrow().releases().stream()
+        demo.publicPage.site(MK).orElseThrow().releases().stream()
             .anyMatch(release -> release.title().endsWith("Adult Fern")));
     ReleaseView ready =
-        publications.view(MANAGER, reference("Dennis Harcourt")).orElseThrow().releases().get(0);
+        demo.publications
+            .view(MANAGER, reference("Dennis Harcourt"))
+            .orElseThrow()
+            .releases()
+            .get(0);
     assertEquals(1, ready.search().orElseThrow().matches());
     assertTrue(
         ready.checklist().stream()
@@ -264,14 +241,14 @@ class DemoContentTest {
 
   @Test
   void reads_a_complete_front_sheet() {
-    TenantUser unit = new TenantUser(new PartnershipId("dudley"), new PersonId("angela-dunn"));
+    TenantUser unit = Values.user("dudley", "angela-dunn");
     String name = "Ruby Cartwright";
-    String reference = casework.lists().find(unit, name, 1).rows().get(0).reference();
+    String reference = demo.caseOf(unit, name);
     PackTarget target = new PackTarget.OfReview(reference, REVIEW);
-    packs.make(unit, target);
-    generator.run("node", true);
+    demo.packs.make(unit, target);
+    demo.packPdfs.run("node", true);
 
-    List<FrontSection> sheet = packs.view(unit, target, 1).orElseThrow().cover().frontSheet();
+    List<FrontSection> sheet = demo.packs.view(unit, target, 1).orElseThrow().cover().frontSheet();
     assertThat(sheet)
         .extracting(FrontSection::heading)
         .containsSubsequence(name, "Incident", "Decision", "Parallel proceedings");
@@ -295,7 +272,7 @@ class DemoContentTest {
 
   @Test
   void a_letter_does_not_address_the_agencies_task_to_the_referrer() {
-    TenantUser manager = new TenantUser(new PartnershipId("kent"), new PersonId("diane-whitlock"));
+    TenantUser manager = Values.user("kent", "diane-whitlock");
     assertThat(letterToReferrer(manager, "KE-2026-0002"))
         .contains("Agency summaries returned by")
         .doesNotContain("Send your");

@@ -2,10 +2,14 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.documentOf;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Values.textFile;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -14,66 +18,48 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.IncomingFile;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.store.Store;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.reviews.contacts.ContactLetter;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
+import org.candour.deploy.fixture.Values;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.CommentEvent;
-import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.tasks.Task;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Takes the demo's drafts through comment, as the people concerned. */
 @Tag("database")
 class DemoDraftsTest {
-  private static final String REVIEW = "review-1";
   private static final String REPORT = "review-report";
   private static final LocalDate CLOSES = LocalDate.of(2026, 6, 30);
   private static final TenantUser MANAGER = user("angela-dunn");
   private static final TenantUser REVIEWER = user("celia-norris");
   private static final TenantUser MEMBER = user("jo-stanton");
 
-  private static DemoFixture demo;
-  private static Casework casework;
-  private static AttachmentService attachments;
-
-  @BeforeAll
-  static void start() throws Exception {
-    demo = DemoFixture.copyOf("dudley");
-    casework = demo.casework;
-    attachments = demo.attachments;
-  }
-
-  @AfterAll
-  static void stop() {
-    demo.close();
-  }
+  @AutoClose private static final DemoFixture demo = DemoFixture.copyOf("dudley");
+  private static final Casework casework = demo.casework;
+  private static final AttachmentService attachments = demo.attachments;
 
   private static TenantUser user(String person) {
-    return new TenantUser(new PartnershipId("dudley"), new PersonId(person));
+    return Values.user("dudley", person);
   }
 
   private static String reference(String name) {
-    return casework.lists().find(MANAGER, name, 1).rows().get(0).reference();
+    return demo.caseOf(MANAGER, name);
   }
 
   private static DocumentView report(TenantUser user, String reference) {
@@ -85,12 +71,11 @@ class DemoDraftsTest {
   }
 
   private static List<String> refusals(TenantUser user, String reference, CommentCommand command) {
-    Outcome<DocumentsView> outcome =
-        casework.documents().execute(user, reference, command, CommandOptions.now());
+    Outcome<DocumentsView> outcome = casework.documents().execute(user, reference, command, NOW);
     if (outcome instanceof Outcome.Refused<DocumentsView> refused) {
       return refused.reasons().stream().map(Reason::message).toList();
     }
-    assertThat(outcome).isInstanceOf(Outcome.Done.class);
+    done(outcome);
     return List.of();
   }
 
@@ -107,17 +92,9 @@ class DemoDraftsTest {
   }
 
   private static void attachVersion(String reference) throws IOException {
-    AttachmentTarget target =
-        new AttachmentTarget.InCase(
-            reference,
-            Optional.of(new ReviewStepKey(REVIEW, "draft-report")),
-            Optional.empty(),
-            Optional.of(REPORT));
-    IncomingFile file =
-        new IncomingFile(
-            "Next.txt", new ByteArrayInputStream("Revised.".getBytes(StandardCharsets.UTF_8)));
-    assertThat(attachments.attach(REVIEWER, target, file, CommandOptions.now()))
-        .isInstanceOf(Outcome.Done.class);
+    AttachmentTarget target = documentOf(reference, "draft-report", REPORT);
+    IncomingFile file = textFile("Next.txt", "Revised.");
+    done(attachments.attach(REVIEWER, target, file, NOW));
   }
 
   @Test
@@ -139,29 +116,15 @@ class DemoDraftsTest {
     assertThat(tasks(MEMBER, reference)).isEmpty();
 
     long sequence = last.entry().sequence();
-    assertThat(
-            refusals(
-                MEMBER,
-                reference,
-                new CommentCommand.AnswerComment(REVIEW, REPORT, sequence, true, "")))
+    assertThat(refusals(MEMBER, reference, answer(sequence, true)))
         .singleElement()
         .asString()
         .startsWith("Only ");
-    assertThat(
-            refusals(
-                REVIEWER,
-                reference,
-                new CommentCommand.AnswerComment(REVIEW, REPORT, sequence, false, "")))
+    assertThat(refusals(REVIEWER, reference, answer(sequence, false)))
         .containsExactly("Enter why the comment is not accepted.");
     for (Comments.Comment open :
         report.comments().stream().filter(Comments.Comment::awaitsAnswer).toList()) {
-      assertThat(
-              refusals(
-                  REVIEWER,
-                  reference,
-                  new CommentCommand.AnswerComment(
-                      REVIEW, REPORT, open.entry().sequence(), true, "")))
-          .isEmpty();
+      assertThat(refusals(REVIEWER, reference, answer(open.entry().sequence(), true))).isEmpty();
     }
     assertThat(tasks(REVIEWER, reference)).isEmpty();
   }
@@ -184,13 +147,15 @@ class DemoDraftsTest {
                     REVIEW, REPORT, 1, List.of("learning-group"), LocalDate.of(2026, 6, 9), "")))
         .hasSize(3);
 
-    assertThat(
-            refusals(
-                REVIEWER,
-                reference,
-                new CommentCommand.CirculateDraft(
-                    REVIEW, REPORT, 2, List.of("sar-committee"), CLOSES, "")))
-        .isEmpty();
+    for (LocalDate closes : List.of(CLOSES, CLOSES.plusDays(1))) {
+      var round =
+          new CommentCommand.CirculateDraft(
+              REVIEW, REPORT, 2, List.of("sar-committee"), closes, "");
+      assertThat(refusals(REVIEWER, reference, round)).isEmpty();
+      assertThat(emailedAboutLastRound(reference))
+          .as("each round has its own email")
+          .contains(committeeMember.person());
+    }
 
     DocumentView seen = report(committeeMember, reference);
     assertThat(seen.versions())
@@ -214,45 +179,6 @@ class DemoDraftsTest {
   }
 
   @Test
-  @Tag("long")
-  void each_round_of_comments_has_its_own_email() throws Exception {
-    try (DemoFixture own = DemoFixture.copyOf("dudley")) {
-      String reference = reference("Kenneth Bolam");
-      String caseId = own.casework.cases().view(MANAGER, reference).orElseThrow().id();
-      Store store = own.casework.cases().queries().store();
-      PersonId member = new PersonId("yasmin-holt");
-      for (int round = 0; round < 2; round++) {
-        assertThat(
-                own.casework
-                    .documents()
-                    .execute(
-                        REVIEWER,
-                        reference,
-                        new CommentCommand.CirculateDraft(
-                            REVIEW,
-                            REPORT,
-                            2,
-                            List.of("sar-committee"),
-                            CLOSES.plusDays(round),
-                            ""),
-                        CommandOptions.now()))
-            .isInstanceOf(Outcome.Done.class);
-        long entry =
-            own.casework.cases().view(MANAGER, reference).orElseThrow().history().stream()
-                .mapToLong(JournalEntry::sequence)
-                .max()
-                .orElseThrow();
-        List<OutboxRow> rows =
-            store.inTransactionWithRetry(
-                tx ->
-                    tx.repository(OutboxRepository.class)
-                        .about(MANAGER.partnership(), "yours", caseId, "comments#" + entry));
-        assertThat(rows).extracting(OutboxRow::person).contains(member);
-      }
-    }
-  }
-
-  @Test
   void erasing_a_comment_removes_its_text_for_every_reader() {
     String reference = reference("Kenneth Bolam");
     Comments.Comment comment =
@@ -260,26 +186,18 @@ class DemoDraftsTest {
             .filter(each -> !each.text().isBlank())
             .findFirst()
             .orElseThrow();
-    CommandOptions options =
-        CommandOptions.now()
-            .withVersionTag(casework.cases().view(MANAGER, reference).orElseThrow().tag());
-    ErasureCommand.Erase erase =
-        new ErasureCommand.Erase(
-            List.of(
-                new ErasureCommand.Erase.Answer(
-                    comment.entry().sequence(), CommentEvent.DraftCommented.TEXT)),
-            "It names a neighbour.");
 
-    assertThat(casework.cases().execute(MANAGER, reference, erase, options))
-        .isInstanceOf(Outcome.Done.class);
+    ErasureCommand.Erase erase =
+        erasure(comment.entry().sequence(), CommentEvent.DraftCommented.TEXT);
+
+    demo.onCase(MANAGER, reference, erase);
 
     for (TenantUser reader : List.of(MANAGER, REVIEWER)) {
       assertThat(report(reader, reference).comments())
           .extracting(Comments.Comment::text)
           .isNotEmpty()
           .doesNotContain(comment.text());
-      assertThat(casework.cases().view(reader, reference).orElseThrow().history().toString())
-          .doesNotContain(comment.text());
+      assertThat(demo.view(reader, reference).history().toString()).doesNotContain(comment.text());
     }
   }
 
@@ -301,7 +219,7 @@ class DemoDraftsTest {
   @Test
   void a_letter_to_the_family_takes_the_planned_publication_date_from_the_record() {
     String reference = reference("Harold Nightingale");
-    CaseView view = casework.cases().view(MANAGER, reference).orElseThrow();
+    CaseView view = demo.view(MANAGER, reference);
     String step =
         view.assessment().reviews().get(0).type().steps().stream()
             .filter(
@@ -310,14 +228,10 @@ class DemoDraftsTest {
             .findFirst()
             .orElseThrow()
             .id();
-    DemoScriptRunner.requireSuccess(
-        casework
-            .cases()
-            .execute(
-                MANAGER,
-                reference,
-                new ProgressCommand.PlanDay(REVIEW, step, new OnDate(LocalDate.of(2026, 11, 18))),
-                CommandOptions.now().withVersionTag(view.tag())));
+    demo.onCase(
+        MANAGER,
+        reference,
+        new ProgressCommand.PlanDay(REVIEW, step, new OnDate(LocalDate.of(2026, 11, 18))));
 
     assertThat(
             casework
@@ -327,5 +241,20 @@ class DemoDraftsTest {
                 .toString())
         .contains("Harold on 18 November 2026")
         .doesNotContain("[date]", "[name]");
+  }
+
+  private static List<PersonId> emailedAboutLastRound(String reference) {
+    CaseView view = demo.view(MANAGER, reference);
+    String round = "comments#" + view.history().get(view.history().size() - 1).sequence();
+    List<OutboxRow> rows =
+        demo.store.inTransaction(
+            tx ->
+                tx.repository(OutboxRepository.class)
+                    .about(MANAGER.partnership(), "yours", view.id(), round));
+    return rows.stream().map(OutboxRow::person).toList();
+  }
+
+  private static CommentCommand answer(long comment, boolean accepted) {
+    return new CommentCommand.AnswerComment(REVIEW, REPORT, comment, accepted, "");
   }
 }

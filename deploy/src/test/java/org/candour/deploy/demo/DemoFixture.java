@@ -1,97 +1,81 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.arrival;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.user;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import org.candour.application.Casework;
-import org.candour.application.cases.files.AttachmentService;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
-import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.Store;
-import org.candour.application.meetings.packs.PackService;
-import org.candour.application.meetings.packs.PackWorkTrigger;
-import org.candour.application.reviews.publication.PublicPageService;
-import org.candour.application.reviews.publication.PublicationService;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.ScrutinyAuditCommand.BeginScrutinyAudit;
+import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
+import org.candour.application.common.command.TenantUser;
+import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.deploy.database.TestDatabase;
+import org.candour.deploy.fixture.ManualClock;
+import org.candour.deploy.fixture.TestNode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.proof.ByteString;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.scrutiny.SamplingFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Test fixture: the services on a private copy of the demo, on Wednesday 10 June 2026. Each
  * partnership is seeded once for each process.
  */
-public final class DemoFixture implements AutoCloseable {
+public class DemoFixture extends TestNode implements AutoCloseable {
   /** Where the clock of each copy starts. It gains a millisecond whenever it is read. */
   public static final Instant START = Instant.parse("2026-06-10T09:10:00Z");
 
-  public static final FileStorageConfig STORAGE =
-      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-
-  private static final Instant SEEDED = Instant.parse("2026-06-10T09:00:00Z");
+  static final Instant SEEDED = Instant.parse("2026-06-10T09:00:00Z");
   private static @Nullable InstallationFixture original;
 
-  public final InstallationFixture installation;
-  public final InstantSource clock;
-  public final ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-  public final Casework casework;
-  final FileStorageConfig storage = STORAGE;
-  final AttachmentService attachments;
-  final PackWorkTrigger packTrigger = new PackWorkTrigger();
-  final PackService packs;
-  final PublicationService publications;
-  final PublicPageService publicPage;
-  final PartnershipProvisioner provisioner;
-  final DemoSeeder seeder;
-
-  private final AtomicLong millis = new AtomicLong();
+  final DemoDocuments documents =
+      new DemoDocumentGenerator(attachments, packs, publications, publicPage);
+  final DemoSeeder seeder = new DemoSeeder(null, provisioner, casework, documents, clock);
 
   /** Creates the services without seeding. */
   DemoFixture(InstallationFixture installation, Instant start) {
-    this.installation = installation;
-    Store store = installation.store();
-    clock = () -> start.plusMillis(millis.getAndIncrement());
-    casework = new Casework(store, cache, clock, storage);
-    attachments = new AttachmentService(store, cache, clock, storage);
-    packs = new PackService(store, cache, clock, storage, packTrigger);
-    publications = new PublicationService(store, cache, clock, storage);
-    publicPage = new PublicPageService(store, cache, clock, storage);
-    provisioner = new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock);
-    seeder =
-        new DemoSeeder(
-            null,
-            provisioner,
-            casework,
-            new DemoDocumentGenerator(attachments, packs, publications, publicPage),
-            clock);
+    super(installation, new ManualClock(start, Duration.ofMillis(1)));
   }
 
   /** Copies every bundled partnership. */
-  public static DemoFixture copyOfAll() throws Exception {
+  public static DemoFixture copyOfAll() {
     return copyOf(InstallationFixture.TEXTS.bundled().keySet().toArray(String[]::new));
   }
 
-  public static DemoFixture copyOf(String... partnerships) throws Exception {
+  public static DemoFixture copyOf(String... partnerships) {
     return copy(originalWith(partnerships), START, partnerships);
   }
 
+  /** Copies the partnerships' people without their cases, which is quicker. */
+  public static DemoFixture withPeople(String... partnerships) {
+    DemoFixture demo = new DemoFixture(InstallationFixture.create(), START);
+    DemoPeopleFixture.copyInto(demo.installation, partnerships);
+    return demo;
+  }
+
   /** Copies these partnerships as they are now. The copy's clock goes on from this one's. */
-  DemoFixture copy(String... partnerships) throws Exception {
+  DemoFixture copy(String... partnerships) {
     return copy(installation.database(), clock.instant(), partnerships);
   }
 
-  private static DemoFixture copy(TestDatabase source, Instant start, String... partnerships)
-      throws Exception {
-    TestDatabase database = TestDatabase.migrated();
-    database.copyFrom(source, List.of(partnerships));
-    return new DemoFixture(InstallationFixture.on(database), start);
+  private static DemoFixture copy(TestDatabase source, Instant start, String... partnerships) {
+    DemoFixture copy = new DemoFixture(InstallationFixture.create(), start);
+    copy.installation.copyFrom(source, partnerships);
+    return copy;
   }
 
   /** Writes one partnership as a new demo does, with its imported history, learning and reports. */
@@ -99,8 +83,7 @@ public final class DemoFixture implements AutoCloseable {
       throws Exception {
     DemoFixture demo = new DemoFixture(InstallationFixture.on(database), SEEDED);
     DemoPartnershipWriter writer =
-        new DemoPartnershipWriter(
-            null, demo.installation.store(), InstallationFixture.TEXTS, demo.clock, demo.storage);
+        new DemoPartnershipWriter(null, demo.store, InstallationFixture.TEXTS, demo.clock, STORAGE);
     assertThat(writer.write(partnership)).as("scripts that stopped early").isEmpty();
     return demo;
   }
@@ -112,7 +95,49 @@ public final class DemoFixture implements AutoCloseable {
         .isEmpty();
   }
 
-  static synchronized TestDatabase originalWith(String... partnerships) throws Exception {
+  /** Runs the lines of one script, and returns its case's reference. */
+  String run(PartnershipId partnership, JsonNode lines) {
+    Framework framework = provisioner.framework(partnership);
+    var dates = new DemoScriptDates(clock.today(), BankHolidays.of(framework.bankHolidays()));
+    var runner = new DemoScriptRunner(casework, documents, partnership, framework, dates);
+    runner.run(lines);
+    return runner.reference();
+  }
+
+  /** Returns the lines of the demo's first script that contains the text. */
+  static JsonNode scriptWith(PartnershipId partnership, String text) {
+    return DemoDataFiles.read(partnership.value())
+        .valueStream()
+        .filter(script -> script.toString().contains(text))
+        .findFirst()
+        .orElseThrow()
+        .path("lines");
+  }
+
+  /** Holds a meeting of MK Together's Delivery Group, which decides the item that is waiting. */
+  void deliveryGroupDecides(String option, Map<String, Value> answers) {
+    TenantUser clerk = user("mk-together", "grace-adeyemi");
+    String meeting = book(clerk, "delivery", new AtInstant(clock.instant().plusSeconds(1)));
+    advance(Duration.ofSeconds(2));
+    for (String member : List.of("leon-baptiste", "amara-quinn", "dev-sandhu")) {
+      atMeeting(clerk, "delivery", meeting, arrival(new PersonId(member)));
+    }
+    var chair = new AttendanceCommand.TakeChair(new PersonId("leon-baptiste"));
+    String item = atMeeting(clerk, "delivery", meeting, chair).status().items().get(0).item();
+    var decision = new AgendaCommand.DecideItem(item, option, answers, List.of(), Optional.empty());
+    atMeeting(clerk, "delivery", meeting, decision);
+  }
+
+  /** Takes every decided case of the last three years into a blind sample. */
+  void auditBlind(TenantUser scrutineer) {
+    ScrutinyAuditService audits = casework.scrutinyAudits();
+    var audit = done(audits.begin(scrutineer, new BeginScrutinyAudit("thematic-scrutiny"), NOW));
+    var recent = new SamplingFrame(clock.today().minusYears(3), clock.today(), Optional.empty());
+    var sample = new TakeScrutinySample(recent, 50, "1", true);
+    done(audits.execute(scrutineer, audit.reference(), sample, NOW));
+  }
+
+  static synchronized TestDatabase originalWith(String... partnerships) {
     if (original == null) {
       original = InstallationFixture.create(); // never closed, so that no test reuses it
     }
@@ -129,10 +154,6 @@ public final class DemoFixture implements AutoCloseable {
     assertThat(new DemoFixture(installation, start).seeder.open())
         .as("scripts that stopped early")
         .isEmpty();
-  }
-
-  void advance(Duration time) {
-    millis.addAndGet(time.toMillis());
   }
 
   @Override

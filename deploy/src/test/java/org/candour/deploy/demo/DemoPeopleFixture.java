@@ -1,11 +1,7 @@
 package org.candour.deploy.demo;
 
 import java.time.Instant;
-import java.time.InstantSource;
-import java.util.List;
-import org.candour.application.Casework;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +16,8 @@ public final class DemoPeopleFixture {
    * Copies them as they were before 09:00 UTC on 10 June 2026. Each is seeded once for each
    * process.
    */
-  public static synchronized void copyInto(InstallationFixture installation, String... partnerships)
-      throws Exception {
+  public static synchronized void copyInto(
+      InstallationFixture installation, String... partnerships) {
     for (String id : partnerships) {
       if (original == null) {
         // never closed, so that no test reuses it
@@ -31,22 +27,7 @@ public final class DemoPeopleFixture {
       if (original.provisioner.open(partnership)) {
         original.seeder.addPeople(partnership);
       }
-      installation.database().copyFrom(original.installation.database(), List.of(id));
+      installation.copyFrom(original.installation.database(), id);
     }
-  }
-
-  public static DemoSeeder open(
-      InstallationFixture installation,
-      Casework casework,
-      InstantSource clock,
-      String... partnerships) {
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, clock);
-    DemoSeeder seeder = new DemoSeeder(null, provisioner, casework, null, clock);
-    for (String id : partnerships) {
-      provisioner.open(new PartnershipId(id));
-      seeder.addPeople(new PartnershipId(id));
-    }
-    return seeder;
   }
 }

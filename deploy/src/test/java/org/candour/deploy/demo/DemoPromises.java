@@ -1,6 +1,7 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Values.user;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -13,8 +14,6 @@ import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.home.HomeView;
 import org.candour.application.work.home.LiveReviews;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
@@ -23,10 +22,6 @@ import org.candour.http.DemoSignIns;
 /** Checks what the demo's first page promises. */
 record DemoPromises(Casework casework) {
   private static final TenantUser MANAGER = user("mk-together", "grace-adeyemi");
-
-  private static TenantUser user(String partnership, String person) {
-    return new TenantUser(new PartnershipId(partnership), new PersonId(person));
-  }
 
   void assertKept(DemoSignIns.Role role) {
     TenantUser user = user(role.partnershipId(), role.personId());

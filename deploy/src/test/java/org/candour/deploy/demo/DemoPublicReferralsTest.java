@@ -1,13 +1,12 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
 
 import java.util.Optional;
-import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralInboxService;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.domain.tenancy.PartnershipId;
@@ -22,12 +21,10 @@ class DemoPublicReferralsTest {
     try (DemoFixture demo = DemoFixture.copyOf("dudley")) {
       PartnershipId dudley = new PartnershipId("dudley");
       TenantUser manager = new TenantUser(dudley, demo.seeder.manager(dudley).person());
-      var form =
-          new PublicReferralService(
-              demo.installation.store(), demo.cache, demo.clock, demo.storage);
+
       ReferralInboxService inbox = demo.casework.referralInbox();
 
-      new DemoPublicReferrals(inbox, demo.casework.lists(), form, demo.clock).seed(manager);
+      new DemoPublicReferrals(inbox, demo.casework.lists(), demo.form, demo.clock).seed(manager);
       assertThat(
               inbox.list(manager, ReferralInbox.Filter.ACCEPTED, 1).orElseThrow().items().total())
           .as("added to a case")
@@ -39,8 +36,7 @@ class DemoPublicReferralsTest {
       var accept =
           new PublicReferralCommand.AcceptReferral(
               waiting.get(0).row().reference(), Optional.empty());
-      assertThat(inbox.execute(manager, accept, CommandOptions.now()))
-          .isInstanceOf(Outcome.Done.class);
+      done(inbox.execute(manager, accept, NOW));
     }
   }
 }

@@ -14,10 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.candour.application.meetings.packs.PackPdfGenerator;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.deploy.database.DatabaseCrash;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.deploy.launch.Polling;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
@@ -106,16 +106,10 @@ class DemoSeedingTest {
           };
       writer =
           new DemoPartnershipWriter(
-              null, installation.store(), InstallationFixture.TEXTS, clock, services.storage);
-      PackPdfGenerator packs =
-          new PackPdfGenerator(
-              installation.store(),
-              services.cache,
-              services.clock,
-              services.storage,
-              services.packTrigger);
+              null, installation.store(), InstallationFixture.TEXTS, clock, TestNode.STORAGE);
+
       provisioner = services.provisioner;
-      seeding = new DemoSeeding(provisioner, writer, queue, packs);
+      seeding = new DemoSeeding(provisioner, writer, queue, services.packPdfs);
       marker = installation.home().folder().resolve("demo-incomplete");
     }
 

@@ -2,13 +2,20 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.demo.ReportingFixture.TODAY;
-import static org.candour.deploy.demo.ReportingFixture.user;
-import static org.candour.deploy.publication.PublishingCase.done;
-import static org.candour.deploy.publication.PublishingCase.refusal;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.documentOf;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.recordFinding;
+import static org.candour.deploy.fixture.Commands.withdrawEntry;
+import static org.candour.deploy.fixture.Values.choice;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.textFile;
+import static org.candour.deploy.fixture.Values.user;
+import static org.candour.deploy.fixture.Values.words;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
@@ -16,20 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.ActionCommand;
-import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.DutyCommand;
-import org.candour.application.common.command.ErasureCommand;
-import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ScrutinyAuditCommand.BeginScrutinyAudit;
-import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.meetings.BodyView;
@@ -40,17 +39,13 @@ import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.application.work.business.OpenItem;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.engine.validation.Strictness;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,32 +57,23 @@ class GroupWorkTest {
   private static final TenantUser MK = user("mk-together", "grace-adeyemi");
   private static final TenantUser SCRUTINEER = user("mk-together", "imran-qureshi");
   private static final TenantUser STOCKPORT = user("stockport", "fiona-grant");
-  private static final String REVIEW = "review-1";
-  private static final CommandOptions NOW = CommandOptions.now();
   private static final CommandOptions REPORTED = NOW.reportedAt(new OnDate(TODAY));
 
-  private static DemoFixture demo;
-  private static Casework casework;
+  @AutoClose
+  private static final DemoFixture demo = DemoFixture.copyOf("mk-together", "stockport", "dudley");
 
-  @BeforeAll
-  static void start() throws Exception {
-    demo = DemoFixture.copyOf("mk-together", "stockport", "dudley");
-    casework = demo.casework;
-  }
-
-  @AfterAll
-  static void stop() {
-    demo.close();
-  }
+  private static final Casework casework = demo.casework;
 
   @Test
   void an_empty_completion_is_refused_or_flagged_for_a_released_client() {
     DutyCommand.DoDuty empty = new DutyCommand.DoDuty("annual-report", Optional.empty());
     TenantUser member = user("mk-together", "leon-baptiste");
-    assertThat(refusal(casework.duties().recordDone(member, empty, NOW)))
-        .contains("where the evidence", "by doing the work", "Select the period");
-    assertThat(refusal(casework.duties().recordDone(member, empty, REPORTED)))
-        .contains("where the evidence");
+    assertRefused(
+        casework.duties().recordDone(member, empty, NOW),
+        "where the evidence",
+        "by doing the work",
+        "Select the period");
+    assertRefused(casework.duties().recordDone(member, empty, REPORTED), "where the evidence");
 
     BodyView accepted =
         done(casework.duties().recordDone(member, empty, NOW.with(Strictness.PARTIAL)));
@@ -96,7 +82,7 @@ class GroupWorkTest {
 
   @Test
   void a_report_sent_elsewhere_meets_its_own_period_and_the_scrutineer_reads_the_evidence() {
-    assertThat(refusal(sentElsewhere(TODAY.plusMonths(3)))).contains("a period that had begun");
+    assertRefused(sentElsewhere(TODAY.plusMonths(3)), "a period that had begun");
     done(sentElsewhere(TODAY.minusMonths(3)));
     assertThat(states("assurance", "assurance-highlights")).contains("OPEN 2026-06-30");
     done(sentElsewhere(TODAY));
@@ -111,8 +97,9 @@ class GroupWorkTest {
   void the_business_unit_clears_the_scrutineers_duty_only_from_a_released_client_with_a_flag() {
     String duty = "scrutiny-exercise";
     DutyCommand.DoDuty elsewhere = new DutyCommand.DoDuty(duty, Optional.of("See the minutes."));
-    assertThat(refusal(casework.duties().recordDone(MK, elsewhere, REPORTED)))
-        .contains("can only be recorded by the Independent");
+    assertRefused(
+        casework.duties().recordDone(MK, elsewhere, REPORTED),
+        "can only be recorded by the Independent");
 
     BodyView accepted =
         done(casework.duties().recordDone(MK, elsewhere, REPORTED.with(Strictness.PARTIAL)));
@@ -165,16 +152,7 @@ class GroupWorkTest {
     assertThat(new BusinessPassages(meeting).content().toString())
         .contains("Overspend escalated", "Budget: £", "Over budget: £");
 
-    String withdrawn = CorrectionEvent.Corrected.WITHDRAWN;
-    done(
-        casework
-            .cases()
-            .execute(
-                MK,
-                reference,
-                new CorrectionCommand.Correct(
-                    history.get(history.size() - 1).sequence(), withdrawn, new Value.YesNo(true)),
-                NOW));
+    demo.onCase(MK, reference, withdrawEntry(history.get(history.size() - 1).sequence()));
     assertThat(item(MK, "mktsp", reference).content())
         .extracting(ItemContent::heading)
         .containsExactly("Withdrawn");
@@ -188,16 +166,7 @@ class GroupWorkTest {
 
   private void a_scrutineer_loses_the_item_while_they_audit_its_case_blind(String reference) {
     assertThat(item(SCRUTINEER, "mktsp", reference).content()).isNotEmpty();
-    String audit =
-        done(casework
-                .scrutinyAudits()
-                .begin(SCRUTINEER, new BeginScrutinyAudit("thematic-scrutiny"), NOW))
-            .reference();
-    SamplingFrame recent = new SamplingFrame(TODAY.minusYears(3), TODAY, Optional.empty());
-    done(
-        casework
-            .scrutinyAudits()
-            .execute(SCRUTINEER, audit, new TakeScrutinySample(recent, 50, "1", true), NOW));
+    demo.auditBlind(SCRUTINEER);
     assertThat(casework.business().upcoming(SCRUTINEER, "mktsp").orElseThrow().items())
         .noneMatch(line -> line.reference().equals(Optional.of(reference)));
   }
@@ -211,39 +180,25 @@ class GroupWorkTest {
   void learning_reaches_the_sub_groups_without_names_before_a_meeting_is_booked() {
     String reference = "ST-2026-0003";
     TenantUser member = user("stockport", "sub-group-member");
-    done(
-        casework
-            .people()
-            .execute(STOCKPORT, new PersonCommand.NamePerson(member.person(), "Wyn Astley"), NOW));
-    done(
-        casework
-            .people()
-            .execute(
-                STOCKPORT,
-                new AppointmentCommand.Appoint(
-                    member.person(),
-                    "housing",
-                    new HoldsSeat("implementation-sub-group", "members"),
-                    TODAY,
-                    Optional.empty(),
-                    Map.of()),
-                NOW));
+    demo.onPeople(STOCKPORT, new PersonCommand.NamePerson(member.person(), "Wyn Astley"));
+    demo.appoint(
+        STOCKPORT,
+        member.person(),
+        "housing",
+        new HoldsSeat("implementation-sub-group", "members"),
+        TODAY);
     finding(reference, "Handovers were rushed.");
     finding(reference, "Nobody asked Jordan.");
-    done(
-        casework
-            .cases()
-            .execute(
-                STOCKPORT,
-                reference,
-                new ActionCommand.AgreeActions(
-                    REVIEW,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of("Share sooner."),
-                    List.of(),
-                    Optional.of("By phone.")),
-                NOW));
+    demo.onCase(
+        STOCKPORT,
+        reference,
+        new ActionCommand.AgreeActions(
+            REVIEW,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("Share sooner."),
+            List.of(),
+            Optional.of("By phone.")));
     done(step(STOCKPORT, reference, "discussion", "", NOW));
     done(step(STOCKPORT, reference, "findings", "case-summary", NOW.with(Strictness.LENIENT)));
     done(step(STOCKPORT, reference, "findings-reported", "", NOW));
@@ -261,20 +216,7 @@ class GroupWorkTest {
     assertThat(casework.business().upcoming(member, "training-sub-group").orElseThrow().items())
         .isEmpty();
 
-    List<ErasureCommand.Erase.Answer> answers =
-        casework.cases().view(STOCKPORT, reference).orElseThrow().history().stream()
-            .flatMap(
-                entry ->
-                    entry.event().answers().entrySet().stream()
-                        .filter(answer -> answer.getValue().displayText().contains("were rushed"))
-                        .map(
-                            answer ->
-                                new ErasureCommand.Erase.Answer(entry.sequence(), answer.getKey())))
-            .toList();
-    done(
-        casework
-            .cases()
-            .execute(STOCKPORT, reference, new ErasureCommand.Erase(answers, "A mistake."), NOW));
+    demo.eraseText(STOCKPORT, reference, "were rushed");
     assertThat(item(member, "implementation-sub-group", reference).content().toString())
         .doesNotContain("were rushed");
   }
@@ -286,10 +228,7 @@ class GroupWorkTest {
             MK,
             "learning-from-elsewhere",
             Map.of(
-                "learning-source",
-                new Value.Choice("national-panel"),
-                "learning-found",
-                new Value.Text("Invented.")));
+                "learning-source", choice("national-panel"), "learning-found", words("Invented.")));
     assertThat(item(user("mk-together", "priya-nair"), "review-group", reference).content())
         .containsExactly(new ItemContent("For decision", List.of("Invented work")));
   }
@@ -297,12 +236,8 @@ class GroupWorkTest {
   @Test
   void a_duty_is_not_met_during_its_waiting_period() {
     TenantUser owner = user("dudley", "tessa-crane");
-    String course =
-        open(
-            owner,
-            "multi-agency-course",
-            Map.of("course-completed-on", new Value.Moment(new OnDate(TODAY))));
-    assertThat(refusal(step(owner, course, "participants-survey", "", NOW))).contains("too early");
+    String course = open(owner, "multi-agency-course", Map.of("course-completed-on", date(TODAY)));
+    assertRefused(step(owner, course, "participants-survey", "", NOW), "too early");
     CaseView recorded =
         done(step(owner, course, "participants-survey", "", NOW.with(Strictness.LENIENT)));
     assertThat(
@@ -330,15 +265,7 @@ class GroupWorkTest {
             .execute(
                 STOCKPORT,
                 reference,
-                new LearningCommand.RecordFinding(
-                    REVIEW,
-                    text,
-                    List.of("information-sharing"),
-                    false,
-                    false,
-                    false,
-                    List.of(),
-                    false),
+                recordFinding(text, false, "information-sharing"),
                 NOW.confirmingMatches("For the panel.")));
   }
 
@@ -360,29 +287,21 @@ class GroupWorkTest {
 
   private static String open(TenantUser by, String type, Map<String, Value> answers) {
     Map<String, Value> titled = new HashMap<>(answers);
-    titled.put(MatterType.TITLE, new Value.Text("Invented work"));
-    return done(casework.matters().open(by, type, titled, NOW)).reference();
+    titled.put(MatterType.TITLE, words("Invented work"));
+    return demo.openMatter(by, type, titled);
   }
 
   private static String startReport(LocalDate covers) {
     return open(
-        MK,
-        "review-highlight-report",
-        Map.of(PeriodReportTemplate.PERIOD_DATE, new Value.Moment(new OnDate(covers))));
+        MK, "review-highlight-report", Map.of(PeriodReportTemplate.PERIOD_DATE, date(covers)));
   }
 
   private static void send(String report) throws IOException {
     done(
         demo.attachments.attach(
             MK,
-            new AttachmentTarget.InCase(
-                report,
-                Optional.of(new ReviewStepKey(REVIEW, "written")),
-                Optional.empty(),
-                Optional.of("period-report")),
-            new IncomingFile(
-                "report.txt",
-                new ByteArrayInputStream("A quiet quarter.".getBytes(StandardCharsets.UTF_8))),
+            documentOf(report, "written", "period-report"),
+            textFile("report.txt", "A quiet quarter."),
             NOW));
     done(step(MK, report, "written", "", REPORTED));
   }

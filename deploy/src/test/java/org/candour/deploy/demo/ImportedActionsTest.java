@@ -1,7 +1,11 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Commands.miltonKeynesReferral;
+import static org.candour.deploy.fixture.Values.user;
 
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -13,20 +17,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
-import org.candour.application.common.command.ActionReportCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.HistoryCommand.TrackImportedActions;
 import org.candour.application.common.command.HistoryCommand.TrackImportedActions.Selected;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.imports.ImportResult;
+import org.candour.application.common.imports.TableImport;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.figures.ActionGroups;
@@ -42,15 +42,13 @@ import org.candour.application.reviews.actions.WholePlan;
 import org.candour.document.read.table.TableFile;
 import org.candour.document.read.table.TableReader;
 import org.candour.document.read.table.UnreadableTableException;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.ActionStatus;
-import org.candour.engine.retention.RetentionStatus;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,25 +56,13 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("Imported work that is still open")
 class ImportedActionsTest {
-  private static final TenantUser UNIT = ReportingFixture.user("mk-together", "grace-adeyemi");
-  private static final CommandOptions NOW = CommandOptions.now();
+  private static final TenantUser UNIT = user("mk-together", "grace-adeyemi");
   private static final String PLAN = "Review,Recommendation,Action,Agency,Due date,Status\n";
   private static final ImportChoices TRACK =
       new ImportChoices(Map.of(), Map.of(), Set.of("track-actions"));
 
-  private static DemoFixture demo;
-  private static Casework casework;
-
-  @BeforeAll
-  static void start() throws Exception {
-    demo = DemoFixture.copyOf("kent", "mk-together");
-    casework = demo.casework;
-  }
-
-  @AfterAll
-  static void stop() {
-    demo.close();
-  }
+  @AutoClose private static final DemoFixture demo = DemoFixture.copyOf("kent", "mk-together");
+  private static final Casework casework = demo.casework;
 
   @Test
   void counts_once_under_its_past_review_with_its_present_progress() throws Exception {
@@ -92,18 +78,10 @@ class ImportedActionsTest {
     assertThat(overdue()).isEqualTo(before + 1);
     assertThat(done(plan(rows, TRACK, "")).saved()).isFalse();
 
-    done(
-        casework
-            .actions()
-            .report(
-                UNIT,
-                action.reference(),
-                new ActionReportCommand.ReportAction(
-                    "action-1", ActionPlanEvent.ActionReported.Progress.DONE, "Briefed."),
-                NOW));
+    demo.reportAction(UNIT, action.reference(), "action-1", Progress.DONE, "Briefed.");
     assertThat(overdue()).isEqualTo(before + 1);
     var signOff = new ActionCommand.AnswerAction("action-1", true, Optional.empty());
-    done(casework.cases().execute(UNIT, action.reference(), signOff, NOW));
+    demo.onCase(UNIT, action.reference(), signOff);
     assertThat(overdue()).isEqualTo(before);
     assertThat(summaries().asAt(LocalDate.of(2026, 3, 31)).reviews())
         .filteredOn(row -> row.subject().equals(review))
@@ -125,13 +103,8 @@ class ImportedActionsTest {
 
   @Test
   void is_a_task_for_an_owner_who_cannot_open_its_log() throws Exception {
-    TenantUser owner = ReportingFixture.user("mk-together", "sunil-mehra");
-    String agency =
-        casework
-            .history()
-            .queries()
-            .read(owner, request -> request.caller().agencies().iterator().next())
-            .orElseThrow();
+    TenantUser owner = user("mk-together", "sunil-mehra");
+    String agency = demo.read(owner, request -> request.caller().agencies().iterator().next());
     done(plan(",,Flag missed appointments.," + agency + ",1/3/2026,Not started", TRACK, ""));
 
     assertThat(casework.home().view(owner).orElseThrow().tasks().toString())
@@ -143,22 +116,19 @@ class ImportedActionsTest {
 
   @Test
   void goes_to_its_named_person_only_if_they_are_of_its_agency() throws Exception {
-    TenantUser owner = ReportingFixture.user("mk-together", "sunil-mehra");
-    var queries = casework.history().queries();
-    String agency =
-        queries.read(owner, request -> request.caller().agencies().iterator().next()).orElseThrow();
+    TenantUser owner = user("mk-together", "sunil-mehra");
+
+    String agency = demo.read(owner, request -> request.caller().agencies().iterator().next());
     String name =
-        queries
-            .read(
-                owner, request -> request.data().names().getOrDefault(request.person().value(), ""))
-            .orElseThrow();
+        demo.read(
+            owner, request -> request.data().names().getOrDefault(request.person().value(), ""));
     String review = pastReview("OLD 20");
     TableFile file =
         csv(
             "Review,Action,Owner,Agency,Due date,Status\n"
                 + "OLD 20,Oil the hinges.,%s,%s,1/3/2027,Not started\n".formatted(name, agency)
                 + "OLD 20,Sweep the yard.,%s,mkcc,1/3/2027,Not started".formatted(name));
-    var importer = casework.history().importer(UNIT, HistoryContents.ACTIONS).orElseThrow();
+    var importer = importer(UNIT, HistoryContents.ACTIONS);
 
     assertThat(importer.preview(file, TRACK).toString())
         .contains("The task goes to " + name, "does not match exactly one person");
@@ -185,10 +155,7 @@ class ImportedActionsTest {
                 .track(UNIT, new TrackImportedActions(List.of(new Selected(item))), NOW)
                 .toString())
         .contains("Enter a due date");
-    assertThat(
-            casework
-                .history()
-                .track(ReportingFixture.user("mk-together", "fiona-garrick"), whole, NOW))
+    assertThat(casework.history().track(user("mk-together", "fiona-garrick"), whole, NOW))
         .isInstanceOf(Outcome.NotFound.class);
     assertThat(actions("Revise the rota.")).isEmpty();
     done(casework.history().track(UNIT, whole, NOW));
@@ -228,14 +195,7 @@ class ImportedActionsTest {
 
     assertThat(summaries().reviews()).extracting(ReviewSummary::subject).doesNotContain(review);
     assertThat(continueAs(review, reference)).isInstanceOf(Outcome.Refused.class);
-    done(
-        casework
-            .cases()
-            .execute(
-                UNIT,
-                reference,
-                new ReviewCommand.SetAside(Optional.empty(), "Wrong review."),
-                NOW));
+    demo.onCase(UNIT, reference, new ReviewCommand.SetAside(Optional.empty(), "Wrong review."));
     assertThat(summaries().reviews()).extracting(ReviewSummary::subject).contains(review);
   }
 
@@ -262,34 +222,24 @@ class ImportedActionsTest {
 
   @Test
   void is_hidden_from_a_reader_with_a_conflict_in_its_case() throws Exception {
-    TenantUser scrutineer = ReportingFixture.user("mk-together", "imran-qureshi");
+    TenantUser scrutineer = user("mk-together", "imran-qureshi");
     String review = pastReview("OLD 5");
     String reference = refer("Ansel Thorncliffe").reference();
     done(continueAs(review, reference));
     assertThat(casework.history().view(scrutineer, review)).isPresent();
 
-    done(
-        casework
-            .access()
-            .execute(
-                UNIT,
-                reference,
-                new AccessCommand.DeclareConflict(scrutineer.person(), "A neighbour."),
-                NOW));
+    demo.declareConflict(UNIT, reference, scrutineer.person());
     assertThat(casework.history().view(scrutineer, review)).isEmpty();
   }
 
   @Test
   void keeps_an_outcome_whose_id_is_none() throws Exception {
-    TenantUser kent = ReportingFixture.user("kent", "diane-whitlock");
+    TenantUser kent = user("kent", "diane-whitlock");
     ImportChoices choices =
         new ImportChoices(
             Map.of(), Map.of(new ImportChoices.ColumnText("outcome", "NFA"), "none"), Set.of());
     done(
-        casework
-            .history()
-            .importer(kent, HistoryContents.REVIEWS)
-            .orElseThrow()
+        importer(kent, HistoryContents.REVIEWS)
             .confirm(csv("Ref,Type,Referred,Outcome\nN1,rapid-review,9/6/2026,NFA"), choices));
 
     PastReview review =
@@ -305,26 +255,11 @@ class ImportedActionsTest {
     String id = view.action().action();
     ActionGroups before = groups();
 
-    done(
-        casework
-            .actions()
-            .report(
-                UNIT,
-                view.reference(),
-                new ActionReportCommand.ReportAction(
-                    id, ActionPlanEvent.ActionReported.Progress.CANNOT, "We have no staff."),
-                NOW));
+    demo.reportAction(UNIT, view.reference(), id, Progress.CANNOT, "We have no staff.");
     assertThat(groups().overdue()).hasSameSizeAs(before.overdue());
     assertThat(listed(ActionSearchCriteria.ProgressFilter.OVERDUE, "Hire a trainer")).hasSize(1);
 
-    done(
-        casework
-            .cases()
-            .execute(
-                UNIT,
-                view.reference(),
-                new ActionCommand.AnswerAction(id, true, Optional.empty()),
-                NOW));
+    demo.onCase(UNIT, view.reference(), new ActionCommand.AnswerAction(id, true, Optional.empty()));
     assertThat(groups().dropped()).hasSize(before.dropped().size() + 1);
     assertThat(groups().all()).hasSameSizeAs(before.all());
   }
@@ -343,9 +278,7 @@ class ImportedActionsTest {
             casework
                 .actions()
                 .listWithImported(
-                    ReportingFixture.user("mk-together", "fiona-garrick"),
-                    ActionSearchCriteria.open(),
-                    1)
+                    user("mk-together", "fiona-garrick"), ActionSearchCriteria.open(), 1)
                 .rows())
         .noneMatch(ImportedAction.class::isInstance);
 
@@ -402,19 +335,16 @@ class ImportedActionsTest {
   void takes_a_recommendations_theme_into_its_case() throws Exception {
     String reference = refer("Lucan Farthingale").reference();
     done(
-        casework
-            .history()
-            .importer(UNIT, HistoryContents.ACTIONS)
-            .orElseThrow()
+        importer(UNIT, HistoryContents.ACTIONS)
             .confirm(
                 csv("Review,Recommendation,Action,Themes\n" + reference + ",Ask more.,,Neglect"),
                 TRACK));
-    assertThat(casework.cases().view(UNIT, reference).orElseThrow().history().toString())
+    assertThat(demo.view(UNIT, reference).history().toString())
         .contains("RecommendationClassified");
   }
 
   private static List<String> outline(String reference) {
-    CaseView view = casework.cases().view(UNIT, reference).orElseThrow();
+    CaseView view = demo.view(UNIT, reference);
     return new WholePlan(
             view.caller(),
             view.assessment().plan(),
@@ -451,16 +381,7 @@ class ImportedActionsTest {
   }
 
   private static void erase(String reference, Predicate<String> fields) {
-    List<ErasureCommand.Erase.Answer> answers =
-        casework.cases().view(UNIT, reference).orElseThrow().history().stream()
-            .flatMap(entry -> RetentionStatus.personal(entry).stream())
-            .filter(value -> fields.test(value.field()))
-            .map(value -> new ErasureCommand.Erase.Answer(value.place(), value.field()))
-            .toList();
-    done(
-        casework
-            .cases()
-            .execute(UNIT, reference, new ErasureCommand.Erase(answers, "The family asked."), NOW));
+    demo.onCase(UNIT, reference, erasure(demo.view(UNIT, reference), fields));
   }
 
   private static Outcome<String> continueAs(String review, String reference) {
@@ -480,18 +401,7 @@ class ImportedActionsTest {
   }
 
   private static CaseView refer(String name) {
-    return done(
-        casework
-            .cases()
-            .refer(
-                UNIT,
-                new ReferralCommand.Refer(
-                    "child-rapid-review",
-                    "mkcc",
-                    Map.of(
-                        "subject", new Value.Choice("child"), "subject-name", new Value.Text(name)),
-                    Map.of("reason", new Value.Text("Injured."))),
-                NOW));
+    return demo.refer(UNIT, miltonKeynesReferral(name));
   }
 
   private static TableFile csv(String text) throws UnreadableTableException {
@@ -500,10 +410,7 @@ class ImportedActionsTest {
 
   private static String pastReview(String reference) throws UnreadableTableException {
     done(
-        casework
-            .history()
-            .importer(UNIT, HistoryContents.REVIEWS)
-            .orElseThrow()
+        importer(UNIT, HistoryContents.REVIEWS)
             .confirm(
                 csv("Ref,Type,Referred\n" + reference + ",child-rapid-review,14/1/2026"),
                 ImportChoices.NONE));
@@ -520,10 +427,7 @@ class ImportedActionsTest {
 
   private static Outcome<ImportResult> plan(String rows, ImportChoices choices, String matchReason)
       throws UnreadableTableException {
-    return casework
-        .history()
-        .importer(UNIT, HistoryContents.ACTIONS)
-        .orElseThrow()
+    return importer(UNIT, HistoryContents.ACTIONS)
         .confirm(csv(PLAN + rows), choices, Optional.of(matchReason));
   }
 
@@ -534,11 +438,7 @@ class ImportedActionsTest {
   }
 
   private static ReviewSummaries summaries() {
-    return casework
-        .history()
-        .queries()
-        .read(UNIT, request -> new ReviewSummaryQuery(request).read())
-        .orElseThrow();
+    return demo.read(UNIT, request -> new ReviewSummaryQuery(request).read());
   }
 
   private static long overdue() {
@@ -546,5 +446,9 @@ class ImportedActionsTest {
         .flatMap(row -> row.actions().stream())
         .filter(action -> action.isOverdue(ReportingFixture.TODAY))
         .count();
+  }
+
+  private static TableImport importer(TenantUser user, HistoryContents contents) {
+    return casework.history().importer(user, contents).orElseThrow();
   }
 }

@@ -1,19 +1,24 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.doStep;
+import static org.candour.deploy.fixture.Commands.nameAgency;
+import static org.candour.deploy.fixture.Values.NO;
+import static org.candour.deploy.fixture.Values.YES;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.user;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.cases.CaseService;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
@@ -34,7 +39,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.common.sections.SectionEditor;
 import org.candour.web.reviews.reports.ReportEditorPage;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -44,17 +49,15 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Kent's rapid review report")
 class KentReportTest {
 
-  private static final TenantUser UNIT = ReportingFixture.user("kent", "diane-whitlock");
-  private static final String REVIEW = "review-1";
+  private static final TenantUser UNIT = user("kent", "diane-whitlock");
   private static final String RETURNS = "agency-summaries";
   private static final String SENT = "outcome-to-panel";
 
-  private static ReportingFixture fixture;
+  @AutoClose private static final ReportingFixture fixture = new ReportingFixture("kent");
   private static ReportView report;
 
   @BeforeAll
   static void start() throws Exception {
-    fixture = new ReportingFixture("kent");
     report = reports().filter(ReportView::decided).findFirst().orElseThrow();
   }
 
@@ -62,11 +65,6 @@ class KentReportTest {
     return IntStream.rangeClosed(1, 9)
         .mapToObj(number -> "KE-" + ReportingFixture.TODAY.getYear() + "-000" + number)
         .flatMap(reference -> fixture.casework.reports().view(UNIT, reference, REVIEW).stream());
-  }
-
-  @AfterAll
-  static void stop() {
-    fixture.close();
   }
 
   private static Stream<String> headings(ReportSection section) {
@@ -96,7 +94,7 @@ class KentReportTest {
             .orElseThrow()
             .caseView()
             .reference();
-    Value day = new Value.Moment(new OnDate(LocalDate.of(2026, 1, 5)));
+    Value day = date(LocalDate.of(2026, 1, 5));
     Value events =
         new Value.Rows(
             List.of(
@@ -104,30 +102,24 @@ class KentReportTest {
                     Chronology.DAY,
                     day,
                     Chronology.EVENT,
-                    new Value.Text("Reported missing."),
+                    words("Reported missing."),
                     Chronology.KEY_EVENT,
-                    new Value.YesNo(true)),
-                Map.of(Chronology.DAY, day, Chronology.EVENT, new Value.Text("Letter sent."))));
+                    YES),
+                Map.of(Chronology.DAY, day, Chronology.EVENT, words("Letter sent."))));
     Map<String, Value> answers = new HashMap<>(Map.of("key-events", events));
     for (String id :
         "basic-facts involvement summary-learning summary-action summary-recommendations"
             .split(" ", -1)) {
-      answers.put(id, new Value.Text("Known to us."));
+      answers.put(id, words("Known to us."));
     }
-    CaseService cases = fixture.casework.cases();
-    DemoScriptRunner.requireSuccess(
-        cases.execute(
-            UNIT,
-            reference,
-            new AgencyCommand.NameAgencies(REVIEW, Set.of("youth-justice")),
-            CommandOptions.now()));
-    DemoScriptRunner.requireSuccess(
-        cases.execute(
-            UNIT,
-            reference,
-            new ProgressCommand.DoStep(
-                REVIEW, RETURNS, Optional.of("youth-justice"), Optional.of("summary"), answers),
-            CommandOptions.now().reportedAt(new OnDate(ReportingFixture.TODAY))));
+
+    fixture.onCase(UNIT, reference, nameAgency("youth-justice"));
+    fixture.onCase(
+        UNIT,
+        reference,
+        new ProgressCommand.DoStep(
+            REVIEW, RETURNS, Optional.of("youth-justice"), Optional.of("summary"), answers),
+        NOW.reportedAt(new OnDate(ReportingFixture.TODAY)));
 
     assertThat(fixture.casework.reports().paper(UNIT, reference, REVIEW).orElseThrow().toString())
         .contains(
@@ -203,8 +195,7 @@ class KentReportTest {
     assertThat(sending.questions())
         .extracting(question -> question.field().id())
         .containsExactly("covering-letter");
-    assertThat(sending.command(Map.of()).answers())
-        .containsEntry("why-decided", new Value.YesNo(false));
+    assertThat(sending.command(Map.of()).answers()).containsEntry("why-decided", NO);
   }
 
   private static ReportView undecided() {
@@ -248,11 +239,9 @@ class KentReportTest {
               .reference();
       for (CaseCommand command :
           List.of(
-              new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))),
-              new ProgressCommand.DoStep(
-                  REVIEW, "national-notification", Optional.empty(), Optional.empty(), Map.of()))) {
-        DemoScriptRunner.requireSuccess(
-            own.casework.cases().execute(UNIT, reference, command, CommandOptions.now()));
+              new ReviewCommand.RecordFacts(Map.of("died", YES)),
+              doStep("national-notification"))) {
+        own.onCase(UNIT, reference, command);
       }
 
       ReportView after = own.casework.reports().view(UNIT, reference, REVIEW).orElseThrow();

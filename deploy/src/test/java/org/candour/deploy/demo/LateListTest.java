@@ -1,55 +1,41 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.demo.ReportingFixture.user;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.agreeActions;
+import static org.candour.deploy.fixture.Commands.agreed;
+import static org.candour.deploy.fixture.Commands.arrival;
+import static org.candour.deploy.fixture.Values.user;
 
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
-import org.candour.application.common.command.ActionReportCommand;
-import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
-import org.candour.application.common.command.ScrutinyAuditCommand.BeginScrutinyAudit;
-import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
-import org.candour.application.meetings.MeetingView;
-import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateItem.Kind;
 import org.candour.application.reporting.late.LateItem.Standing;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
-import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
-import org.candour.domain.body.AttendanceClass;
-import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.CaseSubject;
-import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.scrutiny.SamplingFrame;
-import org.candour.engine.summary.ActionSummary;
 import org.candour.web.assurance.scrutiny.ScrutinyLatePage;
 import org.candour.web.reporting.board.LateTable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,17 +48,7 @@ class LateListTest {
   private static final LocalDate TODAY = ReportingFixture.TODAY;
   private static final String FULL_REVIEW = "MK-2026-0003";
 
-  private ReportingFixture fixture;
-
-  @BeforeEach
-  void start() throws Exception {
-    fixture = new ReportingFixture("mk-together");
-  }
-
-  @AfterEach
-  void stop() {
-    fixture.close();
-  }
+  @AutoClose private final ReportingFixture fixture = new ReportingFixture("mk-together");
 
   @Test
   void keeps_last_years_overdue_work_on_1_April() {
@@ -110,35 +86,23 @@ class LateListTest {
   void skips_the_cases_that_are_on_time_and_no_others() throws Exception {
     for (int days : List.of(0, 1, 6, 60)) {
       advance(days);
-      executeSql("update case_summary set counted_tag = null");
+      fixture.installation.execute("update case_summary set counted_tag = null");
       LateList skipping = list(UNIT);
       int read = casesRead();
-      executeSql("update case_summary set on_time_until = null");
+      fixture.installation.execute("update case_summary set on_time_until = null");
       assertThat(list(UNIT)).isEqualTo(skipping);
       assertThat(casesRead()).isGreaterThan(read);
     }
   }
 
-  private void executeSql(String sql) throws SQLException {
-    try (Connection connection = fixture.installation.database().connect();
-        Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
-  }
-
   private int casesRead() {
-    return fixture
-        .casework
-        .late()
-        .queries()
-        .read(
-            UNIT,
-            request ->
-                new ReviewSummaryQuery(request)
-                    .readUnfinished(Set.of(), false, Optional.empty())
-                    .cases()
-                    .size())
-        .orElseThrow();
+    return fixture.read(
+        UNIT,
+        request ->
+            new ReviewSummaryQuery(request)
+                .readUnfinished(Set.of(), false, Optional.empty())
+                .cases()
+                .size());
   }
 
   @Test
@@ -163,17 +127,10 @@ class LateListTest {
   @Test
   void tells_each_reader_only_what_they_may_know_of_a_delay() {
     String name =
-        CaseSubject.of(
-                fixture.casework.cases().view(UNIT, FULL_REVIEW).orElseThrow().assessment().facts())
-            .names()
-            .get(0);
+        CaseSubject.of(fixture.view(UNIT, FULL_REVIEW).assessment().facts()).names().get(0);
     execute(
         new DelayCommand.StartDelay(
-            "review-1",
-            DelayKind.INQUEST,
-            TODAY,
-            TODAY.plusDays(1),
-            "The coroner has yet to sit."));
+            REVIEW, DelayKind.INQUEST, TODAY, TODAY.plusDays(1), "The coroner has yet to sit."));
     advance(2);
 
     assertThat(review(UNIT).statusText()).endsWith("for an inquest");
@@ -188,55 +145,26 @@ class LateListTest {
 
     execute(
         new DelayCommand.ReviewDelay(
-            "review-1", DelayKind.INQUEST, TODAY, TODAY.plusDays(30), "The inquest of " + name));
+            REVIEW, DelayKind.INQUEST, TODAY, TODAY.plusDays(30), "The inquest of " + name));
     assertThat(paper(Optional.empty()).toString()).contains("Not quoted").doesNotContain(name);
 
     execute(
         new DelayCommand.ReviewDelay(
-            "review-1", DelayKind.INQUEST, TODAY, TODAY.plusDays(30), "It is adjourned."));
+            REVIEW, DelayKind.INQUEST, TODAY, TODAY.plusDays(30), "It is adjourned."));
     assertThat(highlightReport())
         .contains(FULL_REVIEW, "for an inquest")
         .doesNotContain("adjourned");
-    done(
-        fixture
-            .casework
-            .access()
-            .execute(
-                UNIT,
-                FULL_REVIEW,
-                new AccessCommand.DeclareConflict(new PersonId("helen-marsh"), "A friend."),
-                CommandOptions.now()));
+    fixture.declareConflict(UNIT, FULL_REVIEW, new PersonId("helen-marsh"));
     assertThat(highlightReport()).contains("may be incomplete").doesNotContain(FULL_REVIEW);
 
-    done(
-        fixture
-            .casework
-            .access()
-            .execute(
-                UNIT,
-                FULL_REVIEW,
-                new AccessCommand.DeclareConflict(MEMBER.person(), "A neighbour."),
-                CommandOptions.now()));
+    fixture.declareConflict(UNIT, FULL_REVIEW, MEMBER.person());
     assertThat(list(MEMBER).toString()).doesNotContain(FULL_REVIEW);
   }
 
   @Test
   @Tag("long")
   void follows_an_action_until_the_board_has_seen_it_dropped() {
-    execute(
-        new ActionCommand.AgreeActions(
-            "review-1",
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of(
-                new ActionCommand.AgreeActions.Agreed(
-                    "Audit the rota.",
-                    "icb",
-                    Optional.empty(),
-                    TODAY,
-                    Optional.of("An audit shows it."),
-                    Optional.empty()))));
+    execute(agreeActions(agreed("Audit the rota.", "icb", TODAY)));
     assertThat(action()).isEmpty();
     advance(1);
     String id = action().orElseThrow().id();
@@ -249,16 +177,7 @@ class LateListTest {
         .extracting(LateItem::statusText, LateItem::reason)
         .containsExactly("Overdue, postponed to 30 June 2026", "The system is not ready.");
 
-    done(
-        fixture
-            .casework
-            .actions()
-            .report(
-                MEMBER,
-                FULL_REVIEW,
-                new ActionReportCommand.ReportAction(
-                    id, ActionPlanEvent.ActionReported.Progress.CANNOT, "The funding ended."),
-                CommandOptions.now()));
+    fixture.reportAction(MEMBER, FULL_REVIEW, id, Progress.CANNOT, "The funding ended.");
     assertThat(action().orElseThrow().statusText())
         .startsWith("Overdue")
         .endsWith("owner asks to close it");
@@ -266,48 +185,20 @@ class LateListTest {
         .contains("Agree or refuse to close an action");
 
     execute(new ActionCommand.AnswerAction(id, true, Optional.empty()));
-    MeetingView booked =
-        done(
-            fixture
-                .casework
-                .meetings()
-                .call(
-                    UNIT,
-                    "mktsp",
-                    new OnDate(TODAY.plusDays(2)),
-                    MeetingMode.IN_ROOM,
-                    CommandOptions.now()));
+    String booked = fixture.book(UNIT, "mktsp", new OnDate(TODAY.plusDays(2)));
     advance(1);
     assertThat(action().orElseThrow().reason()).isEqualTo("The funding ended.");
     advance(1);
     assertThat(action()).as("after a meeting that was only booked").isPresent();
-    done(
-        fixture
-            .casework
-            .meetings()
-            .execute(
-                UNIT,
-                "mktsp",
-                booked.status().meeting(),
-                new AttendanceCommand.Arrive(
-                    new PersonId("helen-marsh"),
-                    AttendanceClass.MEMBER,
-                    MeetingMode.IN_ROOM,
-                    Optional.empty()),
-                CommandOptions.now()));
+    fixture.atMeeting(UNIT, "mktsp", booked, arrival(new PersonId("helen-marsh")));
     assertThat(action()).isEmpty();
   }
 
   @Test
   @Tag("long")
   void is_never_cut() {
-    fixture.importReviews(
-        UNIT,
-        200,
-        "child-rapid-review",
-        "lcspr",
-        LocalDate.of(2020, 9, 1),
-        ActionSummary.Status.IN_PROGRESS);
+    fixture.importWithOpenActions(
+        UNIT, 200, "child-rapid-review", "lcspr", LocalDate.of(2020, 9, 1));
 
     assertThat(paper(Optional.empty()).items())
         .filteredOn(item -> item.title().equals("Agree a protocol."))
@@ -332,16 +223,11 @@ class LateListTest {
             .findFirst()
             .orElseThrow()
             .reference();
-    done(
-        fixture
-            .casework
-            .cases()
-            .execute(
-                user("mk-together", "imran-qureshi"),
-                closed,
-                new ScrutinyCommand.NoteScrutiny(
-                    ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, "Why no review?"),
-                CommandOptions.now()));
+    fixture.onCase(
+        user("mk-together", "imran-qureshi"),
+        closed,
+        new ScrutinyCommand.NoteScrutiny(
+            ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, "Why no review?"));
 
     assertThat(list(MEMBER).items())
         .filteredOn(item -> item.reference().equals(closed))
@@ -353,30 +239,16 @@ class LateListTest {
   }
 
   private String highlightReport() {
-    return fixture
-        .casework
-        .periodReports()
-        .paper(UNIT, new ReportKey("review-highlight-report", "2026-04"))
-        .orElseThrow()
-        .toString();
+    return fixture.periodReport(UNIT, "review-highlight-report", "2026-04").toString();
   }
 
   private void advance(long days) {
     fixture.advance(Duration.ofDays(days));
-    new RecurringDutyProjector(fixture.installation.store(), fixture.demo.cache, fixture.demo.clock)
-        .rebuild(UNIT.partnership());
+    fixture.demo.projectDuties(UNIT.partnership());
   }
 
   private void execute(CaseCommand command) {
-    done(
-        fixture
-            .casework
-            .cases()
-            .execute(
-                UNIT,
-                FULL_REVIEW,
-                command,
-                CommandOptions.now().confirmingMatches("The owner must know.")));
+    fixture.onCase(UNIT, FULL_REVIEW, command, NOW.confirmingMatches("The owner must know."));
   }
 
   /** Also verifies that Home would count the same. */
@@ -393,12 +265,7 @@ class LateListTest {
   }
 
   private LateList paper(Optional<String> group) {
-    return fixture
-        .casework
-        .late()
-        .queries()
-        .read(UNIT, request -> new LateListQuery(request).forPaper(group))
-        .orElseThrow();
+    return fixture.read(UNIT, request -> new LateListQuery(request).forPaper(group));
   }
 
   private LateItem review(TenantUser reader) {
@@ -421,25 +288,10 @@ class LateListTest {
     String warning = "may be incomplete";
     execute(
         new DelayCommand.StartDelay(
-            "review-1",
-            DelayKind.INQUEST,
-            TODAY,
-            TODAY.plusDays(1),
-            "The coroner has yet to sit."));
+            REVIEW, DelayKind.INQUEST, TODAY, TODAY.plusDays(1), "The coroner has yet to sit."));
     assertThat(boardPaper(scrutineer)).contains(FULL_REVIEW).doesNotContain(warning);
 
-    ScrutinyAuditService audits = fixture.casework.scrutinyAudits();
-    String audit =
-        done(audits.begin(
-                scrutineer, new BeginScrutinyAudit("thematic-scrutiny"), CommandOptions.now()))
-            .reference();
-    done(
-        audits.execute(
-            scrutineer,
-            audit,
-            new TakeScrutinySample(
-                new SamplingFrame(TODAY.minusYears(3), TODAY, Optional.empty()), 50, "1", true),
-            CommandOptions.now()));
+    fixture.demo.auditBlind(scrutineer);
 
     assertThat(list(scrutineer).toString()).doesNotContain(FULL_REVIEW, "inquest");
     assertThat(boardPaper(scrutineer)).contains(warning).doesNotContain(FULL_REVIEW, "inquest");

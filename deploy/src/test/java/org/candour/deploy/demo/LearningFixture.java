@@ -5,49 +5,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.candour.api.common.json.JsonSerialisation;
-import org.candour.application.Casework;
 import org.candour.application.assurance.learning.BulletinFiles;
-import org.candour.application.cases.files.AttachmentService;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileStorageConfig;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.Store;
-import org.candour.application.meetings.packs.PackService;
-import org.candour.application.meetings.packs.PackWorkTrigger;
-import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.application.records.audittrail.TreeHeadSigner;
-import org.candour.application.reviews.publication.PublicPageService;
-import org.candour.application.reviews.publication.PublicationService;
-import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
-import org.candour.deploy.database.DatabaseLogin;
-import org.candour.domain.framework.Framework;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
-import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;
-import org.candour.proof.TreeHeadDirectory;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -55,82 +27,30 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * Test fixture: the demo's people, with or without its cases, and a way to run lines of a demo
  * script.
  */
-public final class LearningFixture implements AutoCloseable {
-  public static final String REVIEW = "review-1";
+public final class LearningFixture extends DemoFixture {
 
-  public final InstallationFixture installation = InstallationFixture.create();
-  public final Casework casework;
-  public final PublicationService publications;
-  public final PublicPageService publicPage;
-  public final BulletinFiles files;
+  final BulletinFiles files = new BulletinFiles(store, cache, clock, STORAGE);
+  private final TreeHeadSigner signer =
+      new TreeHeadSigner(store, SigningKey.generate(), installation.headsFolder(), clock);
+  private final CaseExportService exports = new CaseExportService(store, cache, clock, signer);
 
-  private final PartnershipProvisioner provisioner;
-  private final DemoDocuments documents;
-  private final DemoSeeder seeder;
-  private final MailOutbox outbox;
-  private final CaseExportService exports;
-  private Instant now = Instant.parse("2026-06-10T09:00:00Z");
-
-  public LearningFixture() throws Exception {
-    Store store = installation.store();
-    InstantSource clock = () -> now = now.plusMillis(1);
-    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-    FileStorageConfig storage =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    casework = new Casework(store, cache, clock);
-    publications = new PublicationService(store, cache, clock, storage);
-    publicPage = new PublicPageService(store, cache, clock, storage);
-    files = new BulletinFiles(store, cache, clock, storage);
-    outbox = new MailOutbox(store, cache, clock);
-    exports =
-        new CaseExportService(
-            store,
-            cache,
-            clock,
-            new TreeHeadSigner(
-                store,
-                SigningKey.generate(),
-                new TreeHeadDirectory(installation.home().folder("heads")),
-                clock));
-    documents =
-        new DemoDocumentGenerator(
-            new AttachmentService(store, cache, clock, storage),
-            new PackService(store, cache, clock, storage, new PackWorkTrigger()),
-            publications,
-            publicPage);
-    provisioner = new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock);
-    seeder = new DemoSeeder(null, provisioner, casework, documents, clock);
-  }
-
-  public static TenantUser user(String partnership, String person) {
-    return new TenantUser(new PartnershipId(partnership), new PersonId(person));
+  public LearningFixture() {
+    super(InstallationFixture.create(), SEEDED);
   }
 
   /** Opens a bundled partnership, in which these people have an email address. */
-  public void open(TenantUser manager, String... reachable) throws Exception {
+  public void open(TenantUser manager, String... reachable) {
     DemoPeopleFixture.copyInto(installation, manager.partnership().value());
     for (String person : reachable) {
-      DemoScriptRunner.requireSuccess(
-          casework
-              .people()
-              .execute(
-                  manager,
-                  new PersonCommand.NamePerson(
-                      new PersonId(person), person, Optional.of(person + "@example.org")),
-                  CommandOptions.now()));
+      setEmail(manager, new PersonId(person), person, person + "@example.org");
     }
   }
 
   /** Opens a bundled partnership with all its demo cases. */
-  public void openWithCases(TenantUser manager) throws Exception {
+  public void openWithCases(TenantUser manager) {
     String partnership = manager.partnership().value();
-    installation.database().copyFrom(DemoFixture.originalWith(partnership), List.of(partnership));
-    pass(Duration.ofMinutes(10)); // until after they were seeded
-  }
-
-  /** Returns the reference of the case about one person. */
-  public String caseOf(TenantUser manager, String name) {
-    return casework.lists().find(manager, name, 1).rows().get(0).reference();
+    installation.copyFrom(originalWith(partnership), partnership);
+    advance(Duration.ofMinutes(10)); // until after they were seeded
   }
 
   /** Runs script lines as this user, unless a line names another. Returns the case's reference. */
@@ -142,29 +62,12 @@ public final class LearningFixture implements AutoCloseable {
         line ->
             ((ObjectNode) line)
                 .putIfAbsent("by", JsonSerialisation.MAPPER.valueToTree(user.person().value())));
-    Framework framework = provisioner.framework(user.partnership());
-    DemoScriptRunner runner =
-        new DemoScriptRunner(
-            casework,
-            documents,
-            user.partnership(),
-            framework,
-            new DemoScriptDates(today(), BankHolidays.of(framework.bankHolidays())));
-    runner.run(lines);
-    return runner.reference();
+    return run(user.partnership(), lines);
   }
 
   /** Runs the demo's script for the case about one person, and returns its reference. */
   public String demoCase(TenantUser manager, String name) {
-    return run(
-        manager,
-        DemoDataFiles.read(manager.partnership().value())
-            .valueStream()
-            .filter(script -> script.toString().contains(name))
-            .findFirst()
-            .orElseThrow()
-            .path("lines")
-            .toString());
+    return run(manager, scriptWith(manager.partnership(), name).toString());
   }
 
   /** Adds the demo's learning, and returns why any script stopped. */
@@ -201,43 +104,18 @@ public final class LearningFixture implements AutoCloseable {
 
   /** Leaves a case as an earlier release stored it, without progress or findings. */
   void forgetProjections(String reference) throws SQLException {
-    DatabaseLogin owner = installation.database().owner();
-    try (Connection connection =
-        DriverManager.getConnection(owner.url(), owner.user(), owner.password())) {
-      for (String rows : List.of("finding where case_id", "review_progress where subject")) {
-        try (PreparedStatement delete =
-            connection.prepareStatement(
-                "delete from " + rows + " in (select id from review_case where reference = ?)")) {
-          delete.setString(1, reference);
-          delete.executeUpdate();
-        }
-      }
-    }
+    String ofCase = " in (select id from review_case where reference = '" + reference + "')";
+    installation.execute("delete from finding where case_id" + ofCase);
+    installation.execute("delete from review_progress where subject" + ofCase);
   }
 
   public LocalDate today() {
-    return LondonTime.dayOf(now);
-  }
-
-  public void pass(Duration time) {
-    now = now.plus(time);
+    return clock.today();
   }
 
   /** Sends every email that is waiting, and returns them. */
   public List<RenderedMail> emails(TenantUser anyone) {
-    pass(Duration.ofMinutes(5));
-    List<RenderedMail> sent = new ArrayList<>();
-    for (Optional<RenderedMail> mail = outbox.next(anyone.partnership());
-        mail.isPresent();
-        mail = outbox.next(anyone.partnership())) {
-      outbox.markSent(mail.get());
-      sent.add(mail.get());
-    }
-    return sent;
-  }
-
-  @Override
-  public void close() {
-    installation.close();
+    advance(Duration.ofMinutes(5));
+    return mail(anyone.partnership());
   }
 }

@@ -2,10 +2,19 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.candour.deploy.demo.LearningFixture.REVIEW;
-import static org.candour.deploy.demo.LearningFixture.user;
-import static org.candour.deploy.publication.PublishingCase.done;
-import static org.candour.deploy.publication.PublishingCase.refusal;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Commands.recommend;
+import static org.candour.deploy.fixture.Commands.recordFinding;
+import static org.candour.deploy.fixture.Commands.withdrawEntry;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.pastFinding;
+import static org.candour.deploy.fixture.Values.pastReview;
+import static org.candour.deploy.fixture.Values.user;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,11 +36,7 @@ import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.assurance.learning.SurveyResults;
 import org.candour.application.assurance.learning.SurveyService;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.CorrectionCommand;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
@@ -40,7 +45,6 @@ import org.candour.application.common.command.SharingCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.imports.TableImport;
-import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.publication.ReleaseRow;
@@ -50,15 +54,13 @@ import org.candour.application.messaging.mail.SurveyLinkIssuer;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.document.read.table.TableFile;
 import org.candour.document.read.table.TableReader;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
-import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.learning.AttendeeRole;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.Strictness;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -78,34 +80,22 @@ class LearningTest {
   private static final Map<String, String> REPLY =
       Map.of("knowledge", "a-lot", "practice", "no", "example", "It helped.");
 
-  private static LearningFixture fixture;
-  private static Casework casework;
+  @AutoClose private static final LearningFixture fixture = new LearningFixture();
+  private static final Casework casework = fixture.casework;
 
   @BeforeAll
   static void start() throws Exception {
-    fixture = new LearningFixture();
-    casework = fixture.casework;
     fixture.open(MANAGER, "peter-lowe", "jo-stanton");
     fixture.openWithCases(MK_MANAGER);
   }
 
-  @AfterAll
-  static void stop() {
-    fixture.close();
-  }
-
   private static Outcome<CaseLearning> execute(
       TenantUser user, String reference, LearningCommand command) {
-    return casework.learning().execute(user, reference, command, CommandOptions.now());
+    return casework.learning().execute(user, reference, command, NOW);
   }
 
   private static Outcome<SharedLearning> answer(TenantUser user, SharingCommand command) {
-    return casework.sharing().execute(user, command, CommandOptions.now());
-  }
-
-  private static LearningCommand finding(String text, boolean shared, String... themes) {
-    return new LearningCommand.RecordFinding(
-        REVIEW, text, List.of(themes), false, false, shared, List.of(), false);
+    return casework.sharing().execute(user, command, NOW);
   }
 
   private static CaseLearning.OfReview learning(TenantUser user, String reference) {
@@ -113,28 +103,13 @@ class LearningTest {
   }
 
   private static List<LearningItem> search(TenantUser user, String theme, String text) {
-    return casework
-        .learning()
-        .library(user, new LearningLibrary.Filter(theme, Optional.empty(), text), 1)
-        .orElseThrow()
-        .page()
-        .rows()
-        .stream()
+    return library(user, theme, text).page().rows().stream()
         .map(EarlierLearning.Match::item)
         .toList();
   }
 
   private static void onCase(String reference, CaseCommand command) {
-    done(
-        casework
-            .cases()
-            .execute(
-                MANAGER,
-                reference,
-                command,
-                CommandOptions.now()
-                    .withVersionTag(
-                        casework.cases().view(MANAGER, reference).orElseThrow().tag())));
+    fixture.onCase(MANAGER, reference, command);
   }
 
   @Test
@@ -146,58 +121,21 @@ class LearningTest {
         - { do: record-finding, review: review-1, text: Care had not restarted., themes: [self-neglect], addressedBy: [recommendation-1] }
         """);
     PastItem imported =
-        new PastItem(
-            "p1",
-            PastItem.Kind.FINDING,
-            "1",
-            "",
-            "Hoarding was seen as a choice.",
-            List.of("self-neglect"),
-            false,
-            PastItem.Progress.NONE,
-            "",
-            "row 2");
-    PastReview.Dates dates =
-        new PastReview.Dates(
-            LocalDate.of(2023, 1, 9),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
-    fixture
-        .installation
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              tx.repository(HistoryRepository.class)
-                  .save(
-                      MK_MANAGER.partnership(),
-                      List.of(
-                          new PastReview(
-                              "r1",
-                              "SAR 7",
-                              "adult-rapid-review",
-                              "",
-                              "",
-                              dates,
-                              List.of(),
-                              "",
-                              "row 2",
-                              fixture.today(),
-                              List.of(imported))));
-              return true;
-            });
+        pastFinding("p1", "Hoarding was seen as a choice.", List.of("self-neglect"));
+    PastReview past =
+        pastReview("SAR-7", "adult-rapid-review", LocalDate.of(2023, 1, 9), List.of(), imported);
+    fixture.installation.saveHistory(MK_MANAGER.partnership(), List.of(past));
     String third = fixture.caseOf(MK_MANAGER, "Theo Ashworth");
 
     EarlierLearning earlier =
-        done(execute(
+        fixture
+            .onLearning(
                 MK_MANAGER,
                 third,
-                finding(
+                recordFinding(
                     "Nobody rang after they left the hospital to live alone.",
                     false,
-                    "self-neglect")))
+                    "self-neglect"))
             .reviews()
             .get(0)
             .entries()
@@ -222,23 +160,21 @@ class LearningTest {
   @Test
   void a_finding_is_for_its_reviews_readers_until_it_is_shared() {
     String reference = fixture.referChild(MANAGER, "Nia Alder", "");
-    done(
-        execute(
-            MANAGER,
-            reference,
-            finding("Bruising in infants was explained away.", false, "babies", "neglect")));
+    fixture.onLearning(
+        MANAGER,
+        reference,
+        recordFinding("Bruising in infants was explained away.", false, "babies", "neglect"));
     LearningItem own = search(MANAGER, "babies", "").get(0);
     assertThat(search(TRAINER, "", "bruise")).isEmpty();
     assertThat(casework.learning().view(TRAINER, reference)).isEmpty();
-    assertThat(execute(TRAINER, reference, finding("A thought.", false, "babies")))
+    assertThat(execute(TRAINER, reference, recordFinding("A thought.", false, "babies")))
         .isInstanceOf(Outcome.NotFound.class);
 
-    done(
-        execute(
-            MANAGER,
-            reference,
-            new LearningCommand.ClassifyFinding(
-                REVIEW, own.id(), own.themes(), true, true, true, List.of())));
+    fixture.onLearning(
+        MANAGER,
+        reference,
+        new LearningCommand.ClassifyFinding(
+            REVIEW, own.id(), own.themes(), true, true, true, List.of()));
 
     assertThat(search(TRAINER, "", "bruise"))
         .extracting(
@@ -247,12 +183,7 @@ class LearningTest {
             LearningItem::repeated,
             LearningItem::source)
         .containsExactly(tuple(own.text(), true, true, Optional.empty()));
-    assertThat(
-            casework
-                .learning()
-                .library(TRAINER, new LearningLibrary.Filter("", Optional.empty(), ""), 1)
-                .orElseThrow()
-                .counts())
+    assertThat(library(TRAINER, "", "").counts())
         .filteredOn(count -> count.theme().priority())
         .extracting(count -> count.theme().id(), LearningLibrary.ThemeCount::findings)
         .containsExactlyInAnyOrder(
@@ -260,36 +191,30 @@ class LearningTest {
 
     long sequence =
         learning(MANAGER, reference).entries().get(0).finding().orElseThrow().sequence();
-    onCase(
-        reference,
-        new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(sequence, LearningEvent.FINDING)),
-            "It is wrong."));
+    onCase(reference, erasure(sequence, LearningEvent.FINDING));
     assertThat(search(TRAINER, "babies", "")).isEmpty();
   }
 
   @Test
   void a_finding_needs_a_known_theme_and_names_nobody() {
     String reference = fixture.referChild(MANAGER, "Omar Larch", "");
-    assertThat(refusal(execute(MANAGER, reference, finding("Notes were lost.", false))))
-        .contains("at least one theme");
-    assertThat(refusal(execute(MANAGER, reference, finding("Notes were lost.", false, "weather"))))
-        .contains("no theme called “weather”");
-    assertThat(refusal(execute(MANAGER, reference, finding(" ", false, "recording"))))
-        .contains("Enter the finding");
-    assertThat(
-            refusal(
-                execute(
-                    MANAGER, reference, finding("Omar’s notes were lost.", false, "recording"))))
-        .contains("“Omar”");
+    assertRefused(
+        execute(MANAGER, reference, recordFinding("Notes were lost.", false)),
+        "at least one theme");
+    assertRefused(
+        execute(MANAGER, reference, recordFinding("Notes were lost.", false, "weather")),
+        "no theme called “weather”");
+    assertRefused(
+        execute(MANAGER, reference, recordFinding(" ", false, "recording")), "Enter the finding");
+    assertRefused(
+        execute(MANAGER, reference, recordFinding("Omar’s notes were lost.", false, "recording")),
+        "“Omar”");
 
-    done(execute(MANAGER, reference, finding("Notes were lost.", false, "recording")));
+    fixture.onLearning(MANAGER, reference, recordFinding("Notes were lost.", false, "recording"));
     onCase(
         reference,
-        new CorrectionCommand.Correct(
-            learning(MANAGER, reference).entries().get(0).finding().orElseThrow().sequence(),
-            CorrectionEvent.Corrected.WITHDRAWN,
-            new Value.YesNo(true)));
+        withdrawEntry(
+            learning(MANAGER, reference).entries().get(0).finding().orElseThrow().sequence()));
     assertThat(search(MANAGER, "recording", "")).isEmpty();
   }
 
@@ -334,21 +259,18 @@ class LearningTest {
     assertThat(file.toString(StandardCharsets.ISO_8859_1)).startsWith("%PDF");
 
     LocalDate today = fixture.today();
-    assertThat(
-            refusal(
-                answer(
-                    SCHOOL,
-                    new SharingCommand.ConfirmLearningShared(seen.id(), "housing", today, "All."))))
-        .contains("that you can answer for");
-    assertThat(
-            refusal(
-                answer(
-                    SCHOOL,
-                    new SharingCommand.ConfirmLearningShared(
-                        seen.id(), "education", today.plusDays(1), "All."))))
-        .contains("today or in the past");
-    assertThat(refusal(answer(SCHOOL, new SharingCommand.RemindAgenciesToShare(seen.id()))))
-        .contains("whole review");
+    assertRefused(
+        answer(
+            SCHOOL, new SharingCommand.ConfirmLearningShared(seen.id(), "housing", today, "All.")),
+        "that you can answer for");
+    assertRefused(
+        answer(
+            SCHOOL,
+            new SharingCommand.ConfirmLearningShared(
+                seen.id(), "education", today.plusDays(1), "All.")),
+        "today or in the past");
+    assertRefused(
+        answer(SCHOOL, new SharingCommand.RemindAgenciesToShare(seen.id())), "whole review");
     done(
         answer(
             SCHOOL,
@@ -376,7 +298,7 @@ class LearningTest {
             reference,
             new PublicationCommand.WithdrawRelease(
                 REVIEW, "bulletin-sent", false, "It is out of date."),
-            CommandOptions.now()));
+            NOW));
     assertThat(fixture.files.find(SCHOOL, seen.id(), "1")).isEmpty();
     assertThat(casework.sharing().awaiting(POLICE)).noneMatch(item -> item.id().equals(seen.id()));
     assertThat(
@@ -417,7 +339,7 @@ class LearningTest {
     assertThat(recipients(MK_MANAGER, reference)).contains(organisation);
     TenantUser susan = user("mk-together", "susan-bright");
     assertThat(recipients(susan, reference)).isNotEmpty().doesNotContain(organisation);
-    CaseView view = casework.cases().view(susan, reference).orElseThrow();
+    CaseView view = fixture.view(susan, reference);
     assertThat(view.history())
         .filteredOn(entry -> entry.event() instanceof LearningEvent.BulletinSent)
         .flatMap(entry -> view.formatter().of(entry).sentences())
@@ -466,9 +388,9 @@ class LearningTest {
                 id, "education", "Pat Lee", AttendeeRole.LEAD_PRACTITIONER)));
     LearningCommand attendance =
         new LearningCommand.RecordLearningAttendance(REVIEW, id, List.of("west-midlands-police"));
-    assertThat(refusal(execute(MANAGER, reference, attendance))).contains("before the event");
-    fixture.pass(Duration.ofDays(5));
-    done(execute(MANAGER, reference, attendance));
+    assertRefused(execute(MANAGER, reference, attendance), "before the event");
+    fixture.advance(Duration.ofDays(5));
+    fixture.onLearning(MANAGER, reference, attendance);
 
     assertThat(casework.sharing().view(SCHOOL, id).orElseThrow().agencies())
         .extracting(
@@ -488,10 +410,9 @@ class LearningTest {
                 .agencies())
         .filteredOn(agency -> !agency.awaited())
         .hasSize(1);
-    assertThat(
-            refusal(
-                execute(MANAGER, reference, new LearningCommand.CancelLearningMeeting(REVIEW, id))))
-        .contains("held or cancelled");
+    assertRefused(
+        execute(MANAGER, reference, new LearningCommand.CancelLearningMeeting(REVIEW, id)),
+        "held or cancelled");
   }
 
   @ParameterizedTest
@@ -561,20 +482,19 @@ class LearningTest {
             TRAINER,
             "- { matter: multi-agency-course, answers: { title: Safer sleep, course-completed-on: %s } }"
                 .formatted(heldOn));
-    done(
-        execute(
-            TRAINER,
-            reference,
-            new LearningCommand.AddParticipants(
-                REVIEW,
-                "Name\tEmail\tManager\n"
-                    + IntStream.range(0, people)
-                        .mapToObj(
-                            i ->
-                                "Person %1$d\tp%1$d@example.org\tm%2$d@example.org\n"
-                                    .formatted(i, i % 2))
-                        .collect(Collectors.joining())
-                    + "P0@Example.org")));
+    fixture.onLearning(
+        TRAINER,
+        reference,
+        new LearningCommand.AddParticipants(
+            REVIEW,
+            "Name\tEmail\tManager\n"
+                + IntStream.range(0, people)
+                    .mapToObj(
+                        i ->
+                            "Person %1$d\tp%1$d@example.org\tm%2$d@example.org\n"
+                                .formatted(i, i % 2))
+                    .collect(Collectors.joining())
+                + "P0@Example.org"));
     return reference;
   }
 
@@ -600,7 +520,7 @@ class LearningTest {
     String reference = course(20, "P3M2D");
     LearningCommand send =
         new LearningCommand.SendSurvey(REVIEW, SurveyAudience.PARTICIPANTS, false);
-    assertThat(done(execute(TRAINER, reference, send)).links()).isEmpty();
+    assertThat(fixture.onLearning(TRAINER, reference, send).links()).isEmpty();
     List<RenderedMail> sent = surveyEmails();
     assertThat(sent)
         .hasSize(20)
@@ -625,7 +545,7 @@ class LearningTest {
     assertThat(results.questions().get(0).totals())
         .extracting(SurveyResults.Total::count)
         .containsExactly(14, 0, 0, 0);
-    done(execute(TRAINER, reference, send));
+    fixture.onLearning(TRAINER, reference, send);
     List<RenderedMail> reminders = surveyEmails();
     assertThat(reminders)
         .extracting(RenderedMail::address)
@@ -646,8 +566,8 @@ class LearningTest {
     LearningCommand remove =
         new LearningCommand.RemoveSurveyComment(
             REVIEW, SurveyAudience.PARTICIPANTS, results.questions().get(2).comments().get(0).id());
-    assertThat(refusal(execute(TRAINER, reference, remove))).contains("business unit");
-    done(execute(MANAGER, reference, remove));
+    assertRefused(execute(TRAINER, reference, remove), "business unit");
+    fixture.onLearning(MANAGER, reference, remove);
     assertThat(survey(reference, 0).questions().get(2).comments()).hasSize(14);
   }
 
@@ -659,13 +579,7 @@ class LearningTest {
   }
 
   private static void setTrainersEmail(Optional<String> email) {
-    done(
-        casework
-            .people()
-            .execute(
-                MANAGER,
-                new PersonCommand.NamePerson(TRAINER.person(), "Tessa Crane", email),
-                CommandOptions.now()));
+    fixture.onPeople(MANAGER, new PersonCommand.NamePerson(TRAINER.person(), "Tessa Crane", email));
   }
 
   private static void addSixParticipants(TenantUser user, String reference, String domain) {
@@ -673,26 +587,19 @@ class LearningTest {
         IntStream.range(0, 6)
             .mapToObj(i -> "Person %d, p%d@%s, boss@%s\n".formatted(i, i, domain, domain))
             .collect(Collectors.joining());
-    done(execute(user, reference, new LearningCommand.AddParticipants(REVIEW, list)));
+    fixture.onLearning(user, reference, new LearningCommand.AddParticipants(REVIEW, list));
   }
 
   @Test
   void a_released_clients_list_is_flagged_if_a_line_has_unclear_attendance() {
-    String reference =
-        fixture.run(
-            TRAINER,
-            "- { matter: multi-agency-course, answers: { title: Pasted, course-completed-on: '%s' } }"
-                .formatted(fixture.today()));
+    String reference = courseHeldOn(fixture.today());
     LearningCommand add =
         new LearningCommand.AddParticipants(
             REVIEW, "Name,Email,Attendance\nA,a@x.org,Yes\nB,b@x.org,Sick");
 
-    done(
-        casework
-            .learning()
-            .execute(TRAINER, reference, add, CommandOptions.now().with(Strictness.STRICT)));
+    done(casework.learning().execute(TRAINER, reference, add, NOW.with(Strictness.STRICT)));
 
-    assertThat(casework.cases().view(TRAINER, reference).orElseThrow().history())
+    assertThat(fixture.view(TRAINER, reference).history())
         .filteredOn(entry -> entry.event() instanceof LearningEvent.ParticipantAdded)
         .singleElement()
         .satisfies(
@@ -701,11 +608,7 @@ class LearningTest {
 
   @Test
   void participants_are_imported_from_a_file_once() throws Exception {
-    String reference =
-        fixture.run(
-            TRAINER,
-            "- { matter: multi-agency-course, answers: { title: Imported, course-completed-on: '%s' } }"
-                .formatted(fixture.today()));
+    String reference = courseHeldOn(fixture.today());
     TableFile file =
         TableReader.read(
             "Email (manager),Name,Email\nboss@x.org,\"Lee, Ann\",ann@x.org\n,,bo@x.org\n,Cy,cy@"
@@ -729,16 +632,13 @@ class LearningTest {
   void a_survey_and_one_reminder_go_out_unasked_and_its_owner_gets_the_results() throws Exception {
     String domain = "unasked.example.org";
     LocalDate held = fixture.today().minusMonths(2);
-    String reference =
-        fixture.run(
-            TRAINER,
-            "- { matter: multi-agency-course, answers: { title: Neglect, course-completed-on: '%s' } }"
-                .formatted(held));
+    String reference = courseHeldOn(held);
     addSixParticipants(TRAINER, reference, domain);
-    fixture.pass(Duration.ofDays(ChronoUnit.DAYS.between(fixture.today(), held.plusMonths(3)) - 1));
+    fixture.advance(
+        Duration.ofDays(ChronoUnit.DAYS.between(fixture.today(), held.plusMonths(3)) - 1));
     assertThat(sentUnasked(MANAGER, domain)).isEmpty();
 
-    fixture.pass(Duration.ofDays(1));
+    fixture.advance(Duration.ofDays(1));
     List<RenderedMail> sent = sentUnasked(MANAGER, domain);
     assertThat(sent).hasSize(6);
     assertThat(survey(reference, 0).step().isDone()).isTrue();
@@ -756,15 +656,15 @@ class LearningTest {
         .anyMatch(
             mail -> mail.items().toString().contains("results of the survey of participants"));
 
-    fixture.pass(Duration.ofDays(1));
+    fixture.advance(Duration.ofDays(1));
     assertThat(sentUnasked(MANAGER, domain))
         .extracting(RenderedMail::address)
         .containsExactly("boss@" + domain);
-    fixture.pass(Duration.ofDays(13));
+    fixture.advance(Duration.ofDays(13));
     assertThat(sentUnasked(MANAGER, domain))
         .extracting(RenderedMail::address)
         .containsExactly(sent.get(5).address());
-    fixture.pass(Duration.ofDays(14));
+    fixture.advance(Duration.ofDays(14));
     assertThat(sentUnasked(MANAGER, domain))
         .extracting(RenderedMail::address)
         .containsExactly("boss@" + domain);
@@ -788,15 +688,7 @@ class LearningTest {
   @Test
   void an_upgrade_finds_earlier_recommendations_that_have_no_action() throws Exception {
     String reference = fixture.referChild(MANAGER, "Noor Hazel", "");
-    onCase(
-        reference,
-        new ActionCommand.AgreeActions(
-            REVIEW,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of("Book interpreters early."),
-            List.of(),
-            Optional.empty()));
+    onCase(reference, recommend("Book interpreters early."));
     fixture.forgetProjections(reference);
     assertThat(search(MANAGER, "", "interpreters")).isEmpty();
 
@@ -813,9 +705,9 @@ class LearningTest {
     LearningCommand participants =
         new LearningCommand.SendSurvey(REVIEW, SurveyAudience.PARTICIPANTS, true);
 
-    assertThat(refusal(execute(MANAGER, reference, managers))).contains("Survey of participants");
-    assertThat(done(execute(MANAGER, reference, participants)).links()).hasSize(3);
-    assertThat(done(execute(MANAGER, reference, managers)).links()).isNotEmpty();
+    assertRefused(execute(MANAGER, reference, managers), "Survey of participants");
+    assertThat(fixture.onLearning(MANAGER, reference, participants).links()).hasSize(3);
+    assertThat(fixture.onLearning(MANAGER, reference, managers).links()).isNotEmpty();
   }
 
   @Test
@@ -823,15 +715,15 @@ class LearningTest {
     String reference = course(3, "P2M26D");
     LearningCommand managers =
         new LearningCommand.SendSurvey(REVIEW, SurveyAudience.MANAGERS, true);
-    assertThat(refusal(execute(TRAINER, reference, managers))).contains("Survey of participants");
+    assertRefused(execute(TRAINER, reference, managers), "Survey of participants");
     LearningCommand participants =
         new LearningCommand.SendSurvey(REVIEW, SurveyAudience.PARTICIPANTS, true);
-    assertThat(refusal(execute(TRAINER, reference, participants))).contains("too early");
-    assertThat(refusal(execute(MANAGER, reference, participants))).contains("too early");
-    fixture.pass(Duration.ofDays(7));
-    done(execute(TRAINER, reference, participants));
+    assertRefused(execute(TRAINER, reference, participants), "too early");
+    assertRefused(execute(MANAGER, reference, participants), "too early");
+    fixture.advance(Duration.ofDays(7));
+    fixture.onLearning(TRAINER, reference, participants);
 
-    List<SurveyLinkIssuer.Issued> links = done(execute(TRAINER, reference, managers)).links();
+    List<SurveyLinkIssuer.Issued> links = fixture.onLearning(TRAINER, reference, managers).links();
     assertThat(links)
         .extracting(SurveyLinkIssuer.Issued::address)
         .containsExactly("m0@example.org", "m1@example.org");
@@ -846,34 +738,33 @@ class LearningTest {
 
     long sequence =
         learning(TRAINER, reference).course().orElseThrow().participants().get(1).place();
-    onCase(
-        reference,
-        new CorrectionCommand.Correct(
-            sequence, CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)));
+    onCase(reference, withdrawEntry(sequence));
     assertThat(casework.surveys().open("dudley", secret).status())
         .as("once their participant is removed")
         .isEqualTo(SurveyService.Status.CLOSED);
-    fixture.pass(Duration.ofDays(61));
+    fixture.advance(Duration.ofDays(61));
     assertThat(reply(links.get(0).path(), REPLY)).isEqualTo(SurveyService.Status.CLOSED);
   }
 
   @Test
   void a_course_links_only_findings_that_its_organiser_can_see() {
     String source = fixture.referChild(MANAGER, "Ivy Rowan", "");
-    done(execute(MANAGER, source, finding("Supervision was irregular.", true, "supervision")));
-    done(execute(MANAGER, source, finding("Caseloads were high.", false, "workload")));
+    fixture.onLearning(
+        MANAGER, source, recordFinding("Supervision was irregular.", true, "supervision"));
+    fixture.onLearning(MANAGER, source, recordFinding("Caseloads were high.", false, "workload"));
     String shared = search(MANAGER, "supervision", "").get(0).id();
     String hidden = search(MANAGER, "workload", "").get(0).id();
     String reference = course(1, "P1M");
 
-    assertThat(
-            refusal(
-                execute(
-                    TRAINER, reference, new LearningCommand.LinkFindings(REVIEW, List.of(hidden)))))
-        .contains("findings that you can see");
-    done(execute(MANAGER, reference, new LearningCommand.LinkFindings(REVIEW, List.of(hidden))));
+    assertRefused(
+        execute(TRAINER, reference, new LearningCommand.LinkFindings(REVIEW, List.of(hidden))),
+        "findings that you can see");
+    fixture.onLearning(
+        MANAGER, reference, new LearningCommand.LinkFindings(REVIEW, List.of(hidden)));
     CaseLearning.CourseView course =
-        done(execute(TRAINER, reference, new LearningCommand.LinkFindings(REVIEW, List.of(shared))))
+        fixture
+            .onLearning(
+                TRAINER, reference, new LearningCommand.LinkFindings(REVIEW, List.of(shared)))
             .reviews()
             .get(0)
             .course()
@@ -881,10 +772,18 @@ class LearningTest {
 
     assertThat(course.findings()).extracting(LearningItem::id).containsExactly(shared);
     assertThat(course.otherFindings()).isEqualTo(1);
-    assertThat(
-            refusal(
-                execute(
-                    MANAGER, source, new LearningCommand.AddParticipants(REVIEW, "a@example.org"))))
-        .contains("not a course");
+    assertRefused(
+        execute(MANAGER, source, new LearningCommand.AddParticipants(REVIEW, "a@example.org")),
+        "not a course");
+  }
+
+  private static LearningLibrary library(TenantUser user, String theme, String text) {
+    var filter = new LearningLibrary.Filter(theme, Optional.empty(), text);
+    return casework.learning().library(user, filter, 1).orElseThrow();
+  }
+
+  private static String courseHeldOn(LocalDate day) {
+    var answers = Map.of("title", words("Neglect"), "course-completed-on", date(day));
+    return fixture.openMatter(TRAINER, "multi-agency-course", answers);
   }
 }

@@ -1,29 +1,34 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
-import static org.candour.deploy.publication.PublishingCase.refusal;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.agreeActions;
+import static org.candour.deploy.fixture.Commands.agreed;
+import static org.candour.deploy.fixture.Commands.arrival;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.because;
+import static org.candour.deploy.fixture.Commands.doStep;
+import static org.candour.deploy.fixture.Commands.doStepFor;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.nameAgency;
+import static org.candour.deploy.fixture.Values.choice;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.user;
+import static org.candour.deploy.fixture.Values.words;
 
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
-import org.candour.application.common.command.ActionCommand;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.AgendaCommand;
-import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
-import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
@@ -31,22 +36,18 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.reviews.reports.PaperDispatch;
 import org.candour.application.work.worklist.ChangeCursor;
 import org.candour.document.write.pdf.GeneratedPaper;
-import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseLinkEvent;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.validation.Strictness;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,32 +57,18 @@ import org.junit.jupiter.api.Test;
 class MattersTest {
   private static final TenantUser MANAGER = mk("grace-adeyemi");
   private static final TenantUser CHAIR = mk("fiona-garrick");
-  private static final TenantUser DUDLEY =
-      new TenantUser(new PartnershipId("dudley"), new PersonId("angela-dunn"));
+  private static final TenantUser DUDLEY = user("dudley", "angela-dunn");
   private static final String RISKS = "assurance-risk";
-  private static final String REVIEW = "review-1";
-  private static final CommandOptions NOW = CommandOptions.now();
 
-  private static DemoFixture demo;
-  private static Casework casework;
-
-  @BeforeAll
-  static void start() throws Exception {
-    demo = DemoFixture.copyOf("dudley", "mk-together");
-    casework = demo.casework;
-  }
-
-  @AfterAll
-  static void stop() {
-    demo.close();
-  }
+  @AutoClose private static final DemoFixture demo = DemoFixture.copyOf("dudley", "mk-together");
+  private static final Casework casework = demo.casework;
 
   @Test
   void are_in_no_list_count_search_or_feed_of_cases() {
     long cases = casework.lists().cases(MANAGER, "", 1).total();
     long live = casework.home().view(MANAGER).orElseThrow().reviews().total();
 
-    CaseView risk = done(openRisk(MANAGER, Map.of("title", new Value.Text("Zeppelin shortage"))));
+    CaseView risk = done(openRisk(MANAGER, Map.of("title", words("Zeppelin shortage"))));
 
     assertThat(risk.reference()).startsWith("RISK-2026-");
     assertThat(risk.assessment().caseDuties()).isEmpty();
@@ -101,8 +88,8 @@ class MattersTest {
     String aCase = casework.lists().cases(MANAGER, "", 1).rows().get(0).reference();
     CaseLinkCommand link = new CaseLinkCommand.LinkCase(risk, CaseLinkEvent.Relation.OTHER);
 
-    assertThat(refusal(casework.caseLinks().execute(MANAGER, aCase, link, NOW)))
-        .contains("Only cases can be linked");
+    assertRefused(
+        casework.caseLinks().execute(MANAGER, aCase, link, NOW), "Only cases can be linked");
     assertThat(casework.caseLinks().view(MANAGER, aCase).orElseThrow().cases())
         .noneMatch(linked -> linked.reference().equals(risk));
   }
@@ -121,11 +108,9 @@ class MattersTest {
 
   @Test
   void refuse_a_score_outside_the_scale_and_a_review_date_that_has_passed() {
-    assertThat(refusal(openRisk(CHAIR, Map.of("likelihood", new Value.Choice("6")))))
-        .contains("must be one of");
-    assertThat(refusal(openRisk(CHAIR, Map.of("next-review", day("2026-06-09")))))
-        .contains("has already passed");
-    assertThat(refusal(openRisk(mk("nina-calloway"), Map.of()))).contains("can only be opened by");
+    assertRefused(openRisk(CHAIR, Map.of("likelihood", choice("6"))), "must be one of");
+    assertRefused(openRisk(CHAIR, Map.of("next-review", day("2026-06-09"))), "has already passed");
+    assertRefused(openRisk(mk("nina-calloway"), Map.of()), "can only be opened by");
   }
 
   @Test
@@ -136,15 +121,7 @@ class MattersTest {
     assertThat(first.body()).isEqualTo("mktsp");
     assertThat(row(CHAIR, risk).status()).isEqualTo("Escalated");
 
-    done(
-        casework
-            .meetings()
-            .execute(
-                MANAGER,
-                "mktsp",
-                first.meeting(),
-                new ScheduleCommand.CallOffMeeting("Snow"),
-                NOW));
+    demo.atMeeting(MANAGER, "mktsp", first.meeting(), new ScheduleCommand.CallOffMeeting("Snow"));
     MeetingView next =
         done(
             casework
@@ -162,17 +139,16 @@ class MattersTest {
   @Test
   void list_a_case_without_giving_access_to_it() {
     String listed = casework.lists().cases(MANAGER, "", 1).rows().get(0).reference();
-    Map<String, Value> answer = Map.of("related-cases", new Value.Text(listed));
+    Map<String, Value> answer = Map.of("related-cases", words(listed));
     String risk = done(openRisk(MANAGER, answer)).reference();
 
     assertThat(row(CHAIR, risk).answer("related-cases")).isEqualTo(listed);
     assertThat(casework.matters().openableCases(CHAIR, row(CHAIR, risk))).isEmpty();
     assertThat(casework.cases().view(CHAIR, listed)).isEmpty();
-    assertThat(refusal(openRisk(CHAIR, answer))).contains("There is no case " + listed);
-    assertThat(
-            refusal(
-                openRisk(MANAGER, Map.of("related-cases", new Value.Text(listed + ", " + listed)))))
-        .contains("each listed once");
+    assertRefused(openRisk(CHAIR, answer), "There is no case " + listed);
+    assertRefused(
+        openRisk(MANAGER, Map.of("related-cases", words(listed + ", " + listed))),
+        "each listed once");
     assertThat(casework.matters().register(mk("nina-calloway"), RISKS).orElseThrow().matters())
         .isEmpty();
   }
@@ -180,34 +156,11 @@ class MattersTest {
   @Test
   void take_a_reason_to_close_with_an_open_action() {
     String risk = done(openRisk(CHAIR, Map.of())).reference();
-    done(
-        casework
-            .cases()
-            .execute(
-                MANAGER,
-                risk,
-                new ActionCommand.AgreeActions(
-                    REVIEW,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    List.of(
-                        new ActionCommand.AgreeActions.Agreed(
-                            "Recruit", "icb", Optional.empty(), LocalDate.of(2026, 9, 1)))),
-                NOW));
+    demo.onCase(MANAGER, risk, agreeActions(agreed("Recruit", "icb", LocalDate.of(2026, 9, 1))));
     rescore(risk, "1");
 
-    assertThat(refusal(decide(risk, "close", NOW))).contains("1 action is still open");
-    done(
-        decide(
-            risk,
-            "close",
-            new CommandOptions(
-                EntryBasis.ACT,
-                Optional.empty(),
-                Optional.of("It has moved to the council."),
-                Optional.empty(),
-                Optional.empty())));
+    assertRefused(decide(risk, "close", NOW), "1 action is still open");
+    done(decide(risk, "close", because("It has moved to the council.")));
     assertThat(row(CHAIR, risk).status()).isEqualTo("Closed");
   }
 
@@ -215,54 +168,30 @@ class MattersTest {
   void are_kept_apart_from_cases() {
     String risk = done(openRisk(MANAGER, Map.of())).reference();
 
-    assertThat(
-            refusal(
-                casework
-                    .cases()
-                    .execute(
-                        MANAGER,
-                        risk,
-                        new ReviewCommand.OpenReview("death-in-care", "mkcc", Map.of(), Map.of()),
-                        NOW)))
-        .contains("kept apart");
+    assertRefused(
+        demo.attempt(
+            MANAGER,
+            risk,
+            new ReviewCommand.OpenReview("death-in-care", "mkcc", Map.of(), Map.of())),
+        "kept apart");
   }
 
   @Test
   void meet_the_recurring_duty_that_opens_them_once_finished() {
     String audit =
-        done(casework
-                .matters()
-                .open(
-                    MANAGER,
-                    "section-11-audit",
-                    Map.of(
-                        "title",
-                        text(),
-                        "audit-standards",
-                        text(),
-                        "assessments-due",
-                        day("2026-06-30")),
-                    NOW))
-            .reference();
-    done(
-        casework
-            .cases()
-            .execute(MANAGER, audit, new AgencyCommand.NameAgencies(REVIEW, Set.of("org-1")), NOW));
-    CaseView asked = casework.cases().view(mk("nina-calloway"), audit).orElseThrow();
+        demo.openMatter(
+            MANAGER,
+            "section-11-audit",
+            Map.of(
+                "title", text(), "audit-standards", text(), "assessments-due", day("2026-06-30")));
+    demo.onCase(MANAGER, audit, nameAgency("org-1"));
+    CaseView asked = demo.view(mk("nina-calloway"), audit);
     assertThat(MatterView.of(asked).orElseThrow().answer("audit-standards")).isEqualTo("Invented.");
-    done(
-        casework
-            .cases()
-            .execute(
-                mk("nina-calloway"),
-                audit,
-                new ProgressCommand.DoStep(
-                    REVIEW,
-                    "self-assessments",
-                    Optional.of("org-1"),
-                    Optional.empty(),
-                    Map.of("self-assessment", text())),
-                NOW.with(Strictness.LENIENT)));
+    demo.onCase(
+        mk("nina-calloway"),
+        audit,
+        doStepFor("org-1", "self-assessments", Map.of("self-assessment", text())),
+        NOW.with(Strictness.LENIENT));
     assertThat(isOwed("section-11")).isTrue();
     PaperDispatch report =
         new PaperDispatch(
@@ -274,65 +203,14 @@ class MattersTest {
     assertThat(report.attach(MANAGER, demo.attachments, NOW)).isEmpty();
     assertThat(report.complete(MANAGER, casework.cases(), Map.of(), NOW)).isEmpty();
 
-    String meeting =
-        done(casework
-                .meetings()
-                .call(
-                    MANAGER,
-                    "delivery",
-                    new AtInstant(demo.clock.instant().plusSeconds(1)),
-                    MeetingMode.IN_ROOM,
-                    NOW))
-            .status()
-            .meeting();
-    demo.advance(Duration.ofSeconds(2));
-    MeetingView held = null;
-    for (String member : List.of("leon-baptiste", "amara-quinn", "dev-sandhu")) {
-      held =
-          done(
-              casework
-                  .meetings()
-                  .execute(
-                      MANAGER,
-                      "delivery",
-                      meeting,
-                      new AttendanceCommand.Arrive(
-                          new PersonId(member),
-                          AttendanceClass.MEMBER,
-                          MeetingMode.IN_ROOM,
-                          Optional.empty()),
-                      NOW));
-    }
-    done(
-        casework
-            .meetings()
-            .execute(
-                MANAGER,
-                "delivery",
-                meeting,
-                new AttendanceCommand.TakeChair(new PersonId("leon-baptiste")),
-                NOW));
-    done(
-        casework
-            .meetings()
-            .execute(
-                MANAGER,
-                "delivery",
-                meeting,
-                new AgendaCommand.DecideItem(
-                    held.status().items().get(0).item(),
-                    "agreed",
-                    Map.of("audit-conclusions", text()),
-                    List.of(),
-                    Optional.empty()),
-                NOW));
+    demo.deliveryGroupDecides("agreed", Map.of("audit-conclusions", text()));
 
     assertThat(isOwed("section-11")).isFalse();
   }
 
   @Test
   void an_undated_task_says_since_when_it_has_waited() {
-    CaseView dispute = casework.cases().view(MANAGER, "DISP-2026-0001").orElseThrow();
+    CaseView dispute = demo.view(MANAGER, "DISP-2026-0001");
     LocalDate noMajority =
         dispute
             .assessment()
@@ -353,34 +231,13 @@ class MattersTest {
 
   @Test
   void a_panel_meeting_on_the_case_counts_as_that_months_meeting() {
-    String review =
-        casework.lists().find(DUDLEY, "Harold Nightingale", 1).rows().get(0).reference();
-    MeetingView booked =
-        done(
-            casework
-                .meetings()
-                .call(
-                    DUDLEY,
-                    new NewMeetingCommand.CallMeeting(
-                        "sar-panel", new AtInstant(demo.clock.instant()), MeetingMode.IN_ROOM),
-                    List.of(new AgendaCommand.ListItem(review, REVIEW, "panel-meets")),
-                    NOW));
+    String review = demo.caseOf(DUDLEY, "Harold Nightingale");
+    var item = new AgendaCommand.ListItem(review, REVIEW, "panel-meets");
+    String booked = demo.book(DUDLEY, "sar-panel", new AtInstant(demo.clock.instant()), item);
     assertThat(panelMeetings(review)).isZero();
 
     for (String member : List.of("denise-harper", "jo-stanton")) {
-      done(
-          casework
-              .meetings()
-              .execute(
-                  DUDLEY,
-                  "sar-panel",
-                  booked.status().meeting(),
-                  new AttendanceCommand.Arrive(
-                      new PersonId(member),
-                      AttendanceClass.MEMBER,
-                      MeetingMode.IN_ROOM,
-                      Optional.empty()),
-                  NOW));
+      demo.atMeeting(DUDLEY, "sar-panel", booked, arrival(new PersonId(member)));
     }
 
     assertThat(panelMeetings(review)).isEqualTo(1);
@@ -398,7 +255,7 @@ class MattersTest {
   }
 
   private static long panelMeetings(String review) {
-    return casework.cases().view(DUDLEY, review).orElseThrow().history().stream()
+    return demo.view(DUDLEY, review).history().stream()
         .filter(
             entry ->
                 entry.effective()
@@ -422,9 +279,9 @@ class MattersTest {
   private static Map<String, Value> score(String likelihood, String next) {
     return Map.of(
         "likelihood",
-        new Value.Choice(likelihood),
+        choice(likelihood),
         "severity",
-        new Value.Choice("4"),
+        choice("4"),
         "controls",
         text(),
         "next-review",
@@ -432,19 +289,7 @@ class MattersTest {
   }
 
   private static void rescore(String risk, String likelihood) {
-    done(
-        casework
-            .cases()
-            .execute(
-                CHAIR,
-                risk,
-                new ProgressCommand.DoStep(
-                    REVIEW,
-                    "rescore",
-                    Optional.empty(),
-                    Optional.empty(),
-                    score(likelihood, "2026-12-01")),
-                NOW));
+    demo.onCase(CHAIR, risk, doStep("rescore", score(likelihood, "2026-12-01")));
   }
 
   private static Outcome<CaseView> decide(String risk, String option, CommandOptions options) {
@@ -463,14 +308,14 @@ class MattersTest {
   }
 
   private static Value text() {
-    return new Value.Text("Invented.");
+    return words("Invented.");
   }
 
   private static Value day(String iso) {
-    return new Value.Moment(new OnDate(LocalDate.parse(iso)));
+    return date(LocalDate.parse(iso));
   }
 
   private static TenantUser mk(String person) {
-    return new TenantUser(new PartnershipId("mk-together"), new PersonId(person));
+    return user("mk-together", person);
   }
 }

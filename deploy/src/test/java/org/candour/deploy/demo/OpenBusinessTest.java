@@ -1,27 +1,27 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.user;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.work.business.GroupRecords;
 import org.candour.application.work.business.GroupWork;
 import org.candour.application.work.business.OpenBusinessService;
 import org.candour.application.work.business.OpenItem;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
-import org.candour.domain.time.OnDate;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,24 +29,13 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("Open business")
 class OpenBusinessTest {
-  private static final TenantUser MANAGER = LearningFixture.user("mk-together", "grace-adeyemi");
-  private static final TenantUser CHAIR = LearningFixture.user("mk-together", "fiona-garrick");
-  private static final TenantUser DUDLEY = LearningFixture.user("dudley", "angela-dunn");
-  private static final TenantUser SCHOOL = LearningFixture.user("dudley", "peter-lowe");
+  private static final TenantUser MANAGER = user("mk-together", "grace-adeyemi");
+  private static final TenantUser CHAIR = user("mk-together", "fiona-garrick");
+  private static final TenantUser DUDLEY = user("dudley", "angela-dunn");
+  private static final TenantUser SCHOOL = user("dudley", "peter-lowe");
 
-  private static DemoFixture demo;
-  private static OpenBusinessService business;
-
-  @BeforeAll
-  static void start() throws Exception {
-    demo = DemoFixture.copyOf("dudley", "mk-together");
-    business = demo.casework.openBusiness();
-  }
-
-  @AfterAll
-  static void stop() {
-    demo.close();
-  }
+  @AutoClose private static final DemoFixture demo = DemoFixture.copyOf("dudley", "mk-together");
+  private static final OpenBusinessService business = demo.casework.openBusiness();
 
   private static List<GroupWork> groups(TenantUser user) {
     return business.open(user).orElseThrow().groups();
@@ -97,7 +86,7 @@ class OpenBusinessTest {
   @Test
   void lists_confirmed_minutes_for_those_who_may_read_them() {
     assertThat(business.records(MANAGER, "lcrp").orElseThrow().minutes()).isEmpty();
-    TenantUser signer = LearningFixture.user("mk-together", "david-oyelaran");
+    TenantUser signer = user("mk-together", "david-oyelaran");
     MinutesService minutes = demo.casework.minutes();
     String meeting = minutes.waiting(signer).get(0).meeting();
     long sent =
@@ -108,13 +97,9 @@ class OpenBusinessTest {
             .orElseThrow()
             .sequence();
 
-    DemoScriptRunner.requireSuccess(
+    done(
         minutes.execute(
-            signer,
-            "lcrp",
-            meeting,
-            new MinutesCommand.AnswerMinutes(sent, true, ""),
-            CommandOptions.now()));
+            signer, "lcrp", meeting, new MinutesCommand.AnswerMinutes(sent, true, ""), NOW));
 
     assertThat(business.records(MANAGER, "lcrp").orElseThrow().minutes()).isNotEmpty();
     assertThat(business.records(CHAIR, "lcrp").orElseThrow().minutes()).isEmpty();
@@ -123,24 +108,15 @@ class OpenBusinessTest {
 
   @Test
   void has_a_recurring_task_that_is_due_until_its_work_is_opened() {
-    new RecurringDutyProjector(demo.installation.store(), demo.cache, demo.clock)
-        .rebuild(MANAGER.partnership());
+    demo.projectDuties(MANAGER.partnership());
     OpenItem task = item(MANAGER, "review-group", "Review Group highlight report");
     assertThat(task.kind()).isEqualTo(OpenItem.Kind.RECURRING_TASK);
     assertThat(task.detail()).endsWith("With the Review Group");
 
-    DemoScriptRunner.requireSuccess(
-        demo.casework
-            .matters()
-            .open(
-                MANAGER,
-                "review-highlight-report",
-                Map.of(
-                    "title",
-                    new Value.Text("This quarter"),
-                    "period-date",
-                    new Value.Moment(new OnDate(LocalDate.of(2026, 4, 1)))),
-                CommandOptions.now()));
+    demo.openMatter(
+        MANAGER,
+        "review-highlight-report",
+        Map.of("title", words("This quarter"), "period-date", date(LocalDate.of(2026, 4, 1))));
 
     assertThat(items(MANAGER)).extracting(OpenItem::id).doesNotContain(task.id());
     OpenItem report = item(MANAGER, "review-group", "This quarter");
@@ -182,8 +158,7 @@ class OpenBusinessTest {
           start.casework.duties().of(MANAGER, "child-death").orElseThrow().due(duty).orElseThrow();
       DemoFixture own =
           new DemoFixture(start.installation, DemoFixture.START.plus(Duration.ofDays(532)));
-      new RecurringDutyProjector(own.installation.store(), own.cache, own.clock)
-          .rebuild(MANAGER.partnership());
+      own.projectDuties(MANAGER.partnership());
       GroupRecords group =
           own.casework.openBusiness().records(MANAGER, "child-death").orElseThrow();
 

@@ -2,9 +2,18 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.demo.ReportingFixture.TODAY;
-import static org.candour.deploy.demo.ReportingFixture.user;
-import static org.candour.deploy.publication.PublishingCase.done;
-import static org.candour.deploy.publication.PublishingCase.refusal;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.arrival;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.recommend;
+import static org.candour.deploy.fixture.Values.NO;
+import static org.candour.deploy.fixture.Values.YES;
+import static org.candour.deploy.fixture.Values.choice;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.user;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -15,15 +24,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgendaCommand;
-import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.AttendanceCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.LearningCommand;
@@ -35,22 +40,22 @@ import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.Redactor;
+import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.periodreports.ReportTable;
+import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.application.reviews.reports.ReportTask;
 import org.candour.document.write.pdf.GeneratedPaper;
-import org.candour.domain.body.AttendanceClass;
-import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -61,8 +66,7 @@ import org.candour.web.reporting.periodreports.PeriodEditorPage;
 import org.candour.web.reporting.periodreports.PeriodReportPage;
 import org.candour.web.reporting.periodreports.ReportListPage;
 import org.candour.web.reporting.periodreports.TableSourcesPage;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,24 +80,12 @@ class PeriodReportTest {
 
   private static final TenantUser KENT = user("kent", "diane-whitlock");
   private static final String ANNUAL = "annual-safeguarding-report";
-  private static final String REVIEW = "review-1";
-  private static final CommandOptions NOW = CommandOptions.now();
 
-  private static ReportingFixture fixture;
-  private static Casework casework;
-  private static PeriodReportService reports;
+  @AutoClose
+  private static final ReportingFixture fixture = new ReportingFixture("mk-together", "kent");
 
-  @BeforeAll
-  static void start() throws Exception {
-    fixture = new ReportingFixture("mk-together", "kent");
-    casework = fixture.casework;
-    reports = casework.periodReports();
-  }
-
-  @AfterAll
-  static void stop() {
-    fixture.close();
-  }
+  private static final Casework casework = fixture.casework;
+  private static final PeriodReportService reports = casework.periodReports();
 
   @Test
   void is_drafted_before_anyone_starts_it() {
@@ -142,39 +134,22 @@ class PeriodReportTest {
   void gives_the_reason_for_not_acting_but_quotes_no_name() {
     ReportKey key = new ReportKey(ANNUAL, "2026-04");
     String reference = publishedCase();
-    String name =
-        casework.cases().view(MK, reference).orElseThrow().history().stream()
-            .flatMap(entry -> Stream.ofNullable(entry.event().answers().get("subject-name")))
-            .findFirst()
-            .orElseThrow()
-            .displayText();
-    done(
-        casework
-            .cases()
-            .execute(
-                MK,
-                reference,
-                new ActionCommand.AgreeActions(
-                    REVIEW,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of("Write to the family of " + name + "."),
-                    List.of()),
-                NOW.confirmingMatches("The owner needs the name.")));
+    String name = CaseSubject.of(fixture.view(MK, reference).assessment().facts()).names().get(0);
+    fixture.onCase(
+        MK,
+        reference,
+        recommend("Write to the family of " + name + "."),
+        NOW.confirmingMatches("The owner needs the name."));
     List<ActionPlan.Recommendation> made =
-        casework.cases().view(MK, reference).orElseThrow().assessment().plan().recommendations();
-    done(
-        casework
-            .cases()
-            .execute(
-                MK,
-                reference,
-                new ActionCommand.AnswerRecommendation(
-                    made.get(made.size() - 1).recommendation(),
-                    ActionPlanEvent.RecommendationAnswered.Response.NOT_ACCEPTED,
-                    Optional.of("The coroner has written."),
-                    Optional.empty()),
-                NOW));
+        fixture.view(MK, reference).assessment().plan().recommendations();
+    fixture.onCase(
+        MK,
+        reference,
+        new ActionCommand.AnswerRecommendation(
+            made.get(made.size() - 1).recommendation(),
+            ActionPlanEvent.RecommendationAnswered.Response.NOT_ACCEPTED,
+            Optional.of("The coroner has written."),
+            Optional.empty()));
 
     assertThat(page(view(MK, key)))
         .contains("Not accepted. The coroner has written.", "may identify a person")
@@ -187,8 +162,7 @@ class PeriodReportTest {
     ReportKey key = start(MK, ANNUAL, "2012-04");
     TenantUser teacher = user("mk-together", "nina-calloway");
     assertThat(reports.view(teacher, key)).isEmpty();
-    assertThat(refusal(request(key, teacher, TODAY.minusDays(1))))
-        .contains("today or in the future");
+    assertRefused(request(key, teacher, TODAY.minusDays(1)), "today or in the future");
     done(write(MK, key, "voices", "Parents joined a forum.", 0));
     done(request(key, teacher, TODAY.plusDays(9)));
 
@@ -196,35 +170,23 @@ class PeriodReportTest {
         .extracting(ReportTask::name)
         .containsExactly("Write the report section “How education is represented”");
     PeriodReportView own = view(teacher, key);
-    CaseView matter = casework.cases().view(teacher, own.reference().orElseThrow()).orElseThrow();
+    CaseView matter = fixture.view(teacher, own.reference().orElseThrow());
     assertThat(new TaskLinks(matter).url(matter.tasks().get(0).task()))
         .endsWith("&section=education");
     assertThat(own.sections())
         .extracting(PeriodReportView.Section::id)
         .containsExactly("education");
-    assertThat(
-            casework
-                .cases()
-                .view(teacher, own.reference().orElseThrow())
-                .orElseThrow()
-                .history()
-                .toString())
+    assertThat(fixture.view(teacher, own.reference().orElseThrow()).history().toString())
         .doesNotContain("Parents joined");
-    assertThat(refusal(write(teacher, key, "voices", "Mine.", 0)))
-        .contains("Only those who produce");
+    assertRefused(write(teacher, key, "voices", "Mine.", 0), "Only those who produce");
     assertThat(
-            fixture.render(
+            editor(
                 own.caller(),
-                "periodreports/editor.vm",
                 PeriodEditorPage.of(own, "education", reports.authors(teacher, key, "education"))))
         .contains("Requested from Nina Calloway")
         .doesNotContain("Request this section", "From the record");
     PeriodReportView whole = reports.view(MK, key).orElseThrow();
-    assertThat(
-            fixture.render(
-                whole.caller(),
-                "periodreports/editor.vm",
-                PeriodEditorPage.of(whole, "voices", List.of())))
+    assertThat(editor(whole.caller(), PeriodEditorPage.of(whole, "voices", List.of())))
         .contains("From the record", "name=\"quote\" value=\"brief\"", "All figures");
 
     done(write(teacher, key, "education", "Two heads joined.", 0));
@@ -237,8 +199,7 @@ class PeriodReportTest {
   void there_is_one_for_each_whole_period() {
     start(MK, ANNUAL, "2010-04");
 
-    assertThat(refusal(open(MK, ANNUAL, LocalDate.of(2011, 3, 31))))
-        .contains("already a report for 2010 to 2011");
+    assertRefused(open(MK, ANNUAL, LocalDate.of(2011, 3, 31)), "already a report for 2010 to 2011");
     assertThat(Stream.of("2010-05", "2027-04", "2010", ""))
         .allMatch(period -> reports.view(MK, new ReportKey(ANNUAL, period)).isEmpty());
   }
@@ -247,14 +208,10 @@ class PeriodReportTest {
   void is_frozen_when_sent_and_notes_later_differences() {
     fixture.importReviews(KENT, 6, "rapid-review", "alternative", LocalDate.of(2021, 5, 4));
     ReportKey key = start(KENT, "partners-yearly-report", "2021-04");
-    assertThat(refusal(reports.send(KENT, key, fixture.attachments, CommandOptions.now())))
-        .contains("Write the section “Independent scrutiny”");
+    assertRefused(send(KENT, key), "Write the section “Independent scrutiny”");
     writeAll(KENT, key);
-    String reference =
-        done(reports.send(KENT, key, fixture.attachments, CommandOptions.now()))
-            .reference()
-            .orElseThrow();
-    assertThat(refusal(write(KENT, key, "reforms", "More.", 0))).contains("sent for approval");
+    String reference = done(send(KENT, key)).reference().orElseThrow();
+    assertRefused(write(KENT, key, "reforms", "More.", 0), "sent for approval");
 
     fixture.importReviews(KENT, 1, "rapid-review", "alternative", LocalDate.of(2021, 6, 1));
     TenantUser chair = user("kent", "steven-barnes");
@@ -262,26 +219,12 @@ class PeriodReportTest {
     assertThat(page(view(KENT, key))).contains("“Received” was 6 and is now 7");
     assertThat(view(chair, key).differences()).isEqualTo(view(KENT, key).differences());
 
-    done(
-        casework
-            .cases()
-            .execute(
-                chair,
-                reference,
-                new DecisionCommand.Decide(REVIEW, "approval", "amend", Map.of()),
-                NOW));
+    fixture.onCase(
+        chair, reference, new DecisionCommand.Decide(REVIEW, "approval", "amend", Map.of()));
     assertThat(rows(view(KENT, key), "incidents--referrals")).contains("Received 7");
-    assertThat(
-            done(reports.send(KENT, key, fixture.attachments, CommandOptions.now())).differences())
-        .isEmpty();
-    done(
-        casework
-            .cases()
-            .execute(
-                chair,
-                reference,
-                new DecisionCommand.Decide(REVIEW, "approval", "approved", Map.of()),
-                NOW));
+    assertThat(done(send(KENT, key)).differences()).isEmpty();
+    fixture.onCase(
+        chair, reference, new DecisionCommand.Decide(REVIEW, "approval", "approved", Map.of()));
     assertThat(reports.paper(KENT, key).orElseThrow().marking()).isEmpty();
 
     publish(reference, chair);
@@ -311,7 +254,7 @@ class PeriodReportTest {
             .findFirst()
             .orElseThrow();
     writeAll(MK, key);
-    done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
+    done(send(MK, key));
     casework.erasureCleanup().run(MK.partnership());
     assertThat(page(view(MK, key))).doesNotContain(Redactor.MARKER);
     assertThat(
@@ -329,8 +272,7 @@ class PeriodReportTest {
                 MK, new HistoryCommand.RemoveHistory(removed, Optional.empty(), "Expired."), NOW));
 
     assertThat(page(view(MK, key))).contains(Redactor.MARKER, "Concerns were not shared.");
-    AttachmentTarget report = new AttachmentTarget.InCase(view(MK, key).reference().orElseThrow());
-    assertThat(fixture.attachments.list(MK, report).orElseThrow().files())
+    assertThat(fixture.demo.filesOf(MK, view(MK, key).reference().orElseThrow()))
         .isNotEmpty()
         .noneMatch(file -> file.state() == FileView.State.OPENS);
   }
@@ -339,77 +281,46 @@ class PeriodReportTest {
   void withholds_a_frozen_quotation_while_it_is_protected_and_loses_it_when_it_is_erased() {
     String finding = "Audit the $1 ward | weekly.\nThen visit 9 Quince Lane.";
     String reference = publishedCase();
-    done(
-        casework
-            .learning()
-            .execute(
-                MK,
-                reference,
-                new LearningCommand.RecordFinding(
-                    REVIEW, finding, List.of("neglect"), false, false, false, List.of(), true),
-                NOW));
+    fixture.onLearning(
+        MK,
+        reference,
+        new LearningCommand.RecordFinding(
+            REVIEW, finding, List.of("neglect"), false, false, false, List.of(), true));
     ReportKey key = start(MK, ANNUAL, "2025-04");
     writeAll(MK, key);
-    PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
+    PeriodReportView sent = done(send(MK, key));
     assertThat(sent.differences()).isEmpty();
     assertThat(page(sent)).contains("Audit the $1 ward", "Quince");
 
     Map<String, Value> sister =
         Map.of(
             FamilyFields.RELATIONSHIP,
-            new Value.Choice("sister"),
+            choice("sister"),
             FamilyFields.ADDRESS,
-            new Value.Text("9 Quince Lane"),
+            words("9 Quince Lane"),
             FamilyFields.DO_NOT_CONTACT,
-            new Value.YesNo(true));
+            YES);
     List<FamilyMember> family =
-        done(casework.cases().execute(MK, reference, new FamilyCommand.AddRelative(sister), NOW))
-            .family()
-            .nonSubjects();
-    CaseView matter = casework.cases().view(MK, sent.reference().orElseThrow()).orElseThrow();
+        fixture.onCase(MK, reference, new FamilyCommand.AddRelative(sister)).family().nonSubjects();
+    CaseView matter = fixture.view(MK, sent.reference().orElseThrow());
     assertThat(page(view(MK, key)))
         .contains("Audit the $1 ward", "has since been restricted")
         .doesNotContain("Quince");
     assertThat(matter.withoutRestricted().history().toString()).doesNotContain("Quince", ".pdf");
     var lift =
         new FamilyCommand.ChangeFamilyMember(
-            family.get(family.size() - 1).id(),
-            Map.of(FamilyFields.DO_NOT_CONTACT, new Value.YesNo(false)));
-    done(casework.cases().execute(MK, reference, lift, NOW));
+            family.get(family.size() - 1).id(), Map.of(FamilyFields.DO_NOT_CONTACT, NO));
+    fixture.onCase(MK, reference, lift);
     assertThat(page(view(MK, key))).contains("Quince");
 
-    List<ErasureCommand.Erase.Answer> answers =
-        casework.cases().view(MK, reference).orElseThrow().history().stream()
-            .flatMap(
-                entry ->
-                    entry.event().answers().entrySet().stream()
-                        .filter(answer -> answer.getValue().displayText().contains("Audit the"))
-                        .map(
-                            answer ->
-                                new ErasureCommand.Erase.Answer(entry.sequence(), answer.getKey())))
-            .toList();
-    done(
-        casework
-            .cases()
-            .execute(MK, reference, new ErasureCommand.Erase(answers, "A mistake."), NOW));
-    assertThat(
-            fixture
-                .attachments
-                .list(MK, new AttachmentTarget.InCase(sent.reference().orElseThrow()))
-                .orElseThrow()
-                .files())
+    fixture.eraseText(MK, reference, "Audit the");
+    assertThat(fixture.demo.filesOf(MK, sent.reference().orElseThrow()))
         .as("the stored PDF")
         .isNotEmpty()
         .noneMatch(file -> file.state() == FileView.State.OPENS);
 
     assertThat(page(view(MK, key))).contains(Redactor.MARKER).doesNotContain("Audit the $1");
-    assertThat(
-            casework
-                .cases()
-                .view(MK, sent.reference().orElseThrow())
-                .orElseThrow()
-                .history()
-                .toString())
+    assertThat(fixture.view(MK, sent.reference().orElseThrow()).history().toString())
         .doesNotContain("Audit the $1");
   }
 
@@ -427,7 +338,7 @@ class PeriodReportTest {
             .file()
             .sequence();
     long draft =
-        done(fixture.publications.execute(
+        release(
                 KENT,
                 reference,
                 new PublicationCommand.PrepareRelease(
@@ -440,31 +351,22 @@ class PeriodReportTest {
                     "",
                     "",
                     List.of(),
-                    ""),
-                NOW))
-            .release(REVIEW, step)
-            .orElseThrow()
+                    ""))
             .status()
             .draft()
             .orElseThrow()
             .number();
-    done(
-        fixture.publications.execute(
-            KENT,
-            reference,
-            new PublicationCommand.SubmitRelease(
-                REVIEW, step, draft, Optional.of(checker.person()), "", true),
-            NOW));
-    done(
-        fixture.publications.execute(
-            checker, reference, new PublicationCommand.ConfirmRelease(REVIEW, step, draft), NOW));
+    release(
+        KENT,
+        reference,
+        new PublicationCommand.SubmitRelease(
+            REVIEW, step, draft, Optional.of(checker.person()), "", true));
+    release(checker, reference, new PublicationCommand.ConfirmRelease(REVIEW, step, draft));
     done(fixture.publicPage.turn(KENT, true));
-    done(
-        fixture.publications.execute(
-            KENT,
-            reference,
-            new PublicationCommand.PublishRelease(REVIEW, step, draft, true, "", Map.of()),
-            NOW));
+    release(
+        KENT,
+        reference,
+        new PublicationCommand.PublishRelease(REVIEW, step, draft, true, "", Map.of()));
   }
 
   @Test
@@ -476,7 +378,7 @@ class PeriodReportTest {
 
     assertThat(draft.toString()).contains("bold=Imran Qureshi, rest=, Independent");
     assertThat(reports.paper(DELIVERY, key)).contains(draft);
-    PeriodReportView sent = done(reports.send(DELIVERY, key, fixture.attachments, NOW));
+    PeriodReportView sent = done(send(DELIVERY, key));
     assertThat(reports.paper(DELIVERY, key)).contains(draft);
     assertThat(page(sent))
         .contains("We concluded 1", "We completed 1 action")
@@ -486,7 +388,7 @@ class PeriodReportTest {
   @Test
   void a_highlight_report_goes_to_the_partnership_and_omits_its_empty_sections() {
     ReportKey key = start(MK, "delivery-highlight-report", "2005-07");
-    PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
+    PeriodReportView sent = done(send(MK, key));
 
     assertThat(page(sent))
         .contains("July to September 2005", "How we count")
@@ -495,7 +397,7 @@ class PeriodReportTest {
         .asString()
         .contains("How we count")
         .doesNotContain("From the chair", "Receive the highlight report");
-    assertThat(casework.cases().view(MK, sent.reference().orElseThrow()).orElseThrow().meetings())
+    assertThat(fixture.view(MK, sent.reference().orElseThrow()).meetings())
         .extracting(CaseView.MeetingLink::body)
         .containsExactly("mktsp");
   }
@@ -505,22 +407,18 @@ class PeriodReportTest {
     Map<String, Value> facts =
         Map.of(
             "subject",
-            new Value.Choice("child"),
+            choice("child"),
             "died",
-            new Value.YesNo(true),
+            YES,
             "birth",
-            new Value.Choice("live"),
+            choice("live"),
             "normally-resident",
-            new Value.YesNo(true),
+            YES,
             "place-of-death",
-            new Value.Choice("our-area"));
+            choice("our-area"));
     String reference =
-        done(casework
-                .cases()
-                .refer(
-                    MK,
-                    new ReferralCommand.Refer("child-death-review", "mkuh", facts, Map.of()),
-                    NOW))
+        fixture
+            .refer(MK, new ReferralCommand.Refer("child-death-review", "mkuh", facts, Map.of()))
             .reference();
     decideAtMeeting(reference);
     ReportKey key = start(MK, "child-death-annual-report", "2026-04");
@@ -530,19 +428,16 @@ class PeriodReportTest {
     assertThat(reports.paper(MK, key).orElseThrow().toString())
         .contains("so few could identify a person")
         .doesNotContain("Infection");
-    assertThat(refusal(reports.send(MK, key, fixture.attachments, CommandOptions.now())))
-        .contains(
-            "Themes in child deaths", "last year's actions", "Recommendations for future work");
+    assertRefused(
+        send(MK, key),
+        "Themes in child deaths",
+        "last year's actions",
+        "Recommendations for future work");
   }
 
   private static void decideAtMeeting(String reference) {
     String body = "child-death";
-    String meeting =
-        done(casework
-                .meetings()
-                .call(MK, body, new AtInstant(casework.now()), MeetingMode.IN_ROOM, NOW))
-            .status()
-            .meeting();
+    String meeting = fixture.book(MK, body, new AtInstant(casework.now()));
     String item =
         atMeeting(meeting, new AgendaCommand.ListItem(reference, REVIEW, "modifiable-factors"))
             .status()
@@ -552,27 +447,9 @@ class PeriodReportTest {
     for (String seat : List.of("public-health mkcc", "health icb", "police tvp")) {
       String[] parts = seat.split(" ", -1);
       PersonId member = new PersonId(parts[0] + "-member");
-      done(
-          casework
-              .people()
-              .execute(MK, new PersonCommand.NamePerson(member, "Member for " + parts[0]), NOW));
-      done(
-          casework
-              .people()
-              .execute(
-                  MK,
-                  new AppointmentCommand.Appoint(
-                      member,
-                      parts[1],
-                      new HoldsSeat(body, parts[0]),
-                      TODAY,
-                      Optional.empty(),
-                      Map.of()),
-                  NOW));
-      atMeeting(
-          meeting,
-          new AttendanceCommand.Arrive(
-              member, AttendanceClass.MEMBER, MeetingMode.IN_ROOM, Optional.empty()));
+      fixture.onPeople(MK, new PersonCommand.NamePerson(member, "Member for " + parts[0]));
+      fixture.appoint(MK, member, parts[1], new HoldsSeat(body, parts[0]), TODAY);
+      atMeeting(meeting, arrival(member));
     }
     atMeeting(meeting, new AttendanceCommand.TakeChair(new PersonId("public-health-member")));
     atMeeting(
@@ -581,28 +458,21 @@ class PeriodReportTest {
             item,
             "none-found",
             Map.of(
-                "death-category",
-                new Value.Choice("infection"),
-                "bereavement-support",
-                new Value.Choice("key-worker")),
+                "death-category", choice("infection"), "bereavement-support", choice("key-worker")),
             List.of(),
             Optional.empty()));
   }
 
   private static MeetingView atMeeting(String meeting, MeetingCommand command) {
-    return done(casework.meetings().execute(MK, "child-death", meeting, command, NOW));
+    return fixture.atMeeting(MK, "child-death", meeting, command);
   }
 
   private static Outcome<CaseView> open(TenantUser unit, String type, LocalDate day) {
     Map<String, Value> answers =
         new HashMap<>(
-            Map.of(
-                "title",
-                new Value.Text("The report"),
-                PeriodReportTemplate.PERIOD_DATE,
-                new Value.Moment(new OnDate(day))));
+            Map.of("title", words("The report"), PeriodReportTemplate.PERIOD_DATE, date(day)));
     if (!type.contains("highlight")) {
-      answers.put("report-due", new Value.Moment(new OnDate(TODAY.plusMonths(1))));
+      answers.put("report-due", date(TODAY.plusMonths(1)));
     }
     return casework.matters().open(unit, type, answers, NOW);
   }
@@ -619,11 +489,7 @@ class PeriodReportTest {
     PeriodReportView report = view(member, key);
     String first = PeriodEditorPage.firstSection(report, ChallengeList.NONE);
     assertThat(report.section(first).orElseThrow().canWrite()).isTrue();
-    assertThat(
-            fixture.render(
-                report.caller(),
-                "periodreports/editor.vm",
-                PeriodEditorPage.of(report, first, List.of())))
+    assertThat(editor(report.caller(), PeriodEditorPage.of(report, first, List.of())))
         .containsPattern("\\d+ sections left")
         .doesNotContain("Send for approval");
 
@@ -649,8 +515,7 @@ class PeriodReportTest {
     for (PeriodReportView.Section section : view(user, key).sections()) {
       if (section.isMissing()) {
         if (!section.canWrite()) {
-          assertThat(refusal(write(user, key, section.id(), "All is well.", 0)))
-              .contains("Only the scrutineer");
+          assertRefused(write(user, key, section.id(), "All is well.", 0), "Only the scrutineer");
         }
         PeriodReportCommand write =
             new PeriodReportCommand.WriteSection(section.id(), "Work went on.", 0);
@@ -683,5 +548,20 @@ class PeriodReportTest {
         .get(0)
         .review()
         .reference();
+  }
+
+  private static ReleaseView release(
+      TenantUser user, String reference, PublicationCommand command) {
+    return done(fixture.publications.execute(user, reference, command, NOW))
+        .release(REVIEW, "published")
+        .orElseThrow();
+  }
+
+  private static Outcome<PeriodReportView> send(TenantUser user, ReportKey key) {
+    return reports.send(user, key, fixture.attachments, NOW);
+  }
+
+  private static String editor(Caller reader, PeriodEditorPage page) {
+    return fixture.render(reader, "periodreports/editor.vm", page);
   }
 }

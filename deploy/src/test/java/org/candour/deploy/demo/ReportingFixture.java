@@ -1,5 +1,7 @@
 package org.candour.deploy.demo;
 
+import static org.candour.deploy.fixture.Values.pastFinding;
+
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -9,22 +11,21 @@ import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.application.reviews.publication.PublicationService;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.fixture.CaseworkFixture;
+import org.candour.deploy.fixture.Values;
 import org.candour.domain.journal.ActionPlanEvent;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 
 /** Test fixture: bundled partnerships with their demo people, and a way to give them a past. */
-final class ReportingFixture implements AutoCloseable {
+final class ReportingFixture implements CaseworkFixture, AutoCloseable {
 
   static final LocalDate TODAY = LocalDate.of(2026, 6, 10);
 
@@ -38,18 +39,27 @@ final class ReportingFixture implements AutoCloseable {
   private int imported;
 
   /** Opens one partnership with its demo cases, and others with their people only. */
-  ReportingFixture(String withCases, String... withPeople) throws Exception {
-    demo = DemoFixture.copyOf(withCases);
+  ReportingFixture(String withCases, String... withPeople) {
+    this(DemoFixture.copyOf(withCases));
+    DemoPeopleFixture.copyInto(installation, withPeople);
+  }
+
+  ReportingFixture(DemoFixture demo) {
+    this.demo = demo;
     installation = demo.installation;
     casework = demo.casework;
     attachments = demo.attachments;
     publications = demo.publications;
     publicPage = demo.publicPage;
-    DemoPeopleFixture.copyInto(installation, withPeople);
+  }
+
+  @Override
+  public Casework casework() {
+    return casework;
   }
 
   static TenantUser user(String partnership, String person) {
-    return new TenantUser(new PartnershipId(partnership), new PersonId(person));
+    return Values.user(partnership, person);
   }
 
   void advance(Duration time) {
@@ -61,18 +71,13 @@ final class ReportingFixture implements AutoCloseable {
    * action.
    */
   void importReviews(TenantUser unit, int count, String type, String outcome, LocalDate received) {
-    importReviews(unit, count, type, outcome, received, ActionSummary.Status.REPORTED_DONE);
+    save(unit, count, type, outcome, received, ActionSummary.Status.REPORTED_DONE, false);
   }
 
-  /** The same, with actions that have this status. */
-  void importReviews(
-      TenantUser unit,
-      int count,
-      String type,
-      String outcome,
-      LocalDate received,
-      ActionSummary.Status status) {
-    save(unit, count, type, outcome, received, status, false);
+  /** The same, with actions that are still in progress. */
+  void importWithOpenActions(
+      TenantUser unit, int count, String type, String outcome, LocalDate received) {
+    save(unit, count, type, outcome, received, ActionSummary.Status.IN_PROGRESS, false);
   }
 
   /** The same, published as “Maple” 7 months after the referral. */
@@ -101,17 +106,10 @@ final class ReportingFixture implements AutoCloseable {
       String id = "%026d".formatted(++imported);
       List<PastItem> items =
           List.of(
-              new PastItem(
+              pastFinding(
                   "F" + id.substring(1),
-                  PastItem.Kind.FINDING,
-                  "1",
-                  "",
                   "Concerns were not shared.",
-                  List.of("information-sharing"),
-                  false,
-                  PastItem.Progress.NONE,
-                  "",
-                  ""),
+                  List.of("information-sharing")),
               new PastItem(
                   "A" + id.substring(1),
                   PastItem.Kind.ACTION,
@@ -149,13 +147,7 @@ final class ReportingFixture implements AutoCloseable {
               TODAY,
               items));
     }
-    installation
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              tx.repository(HistoryRepository.class).save(unit.partnership(), reviews);
-              return true;
-            });
+    installation.saveHistory(unit.partnership(), reviews);
   }
 
   String render(Caller caller, String template, Object view) {

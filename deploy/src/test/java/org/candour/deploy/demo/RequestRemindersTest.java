@@ -1,14 +1,14 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.user;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeriodReportCommand;
-import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.reporting.periodreports.PeriodReportService;
@@ -21,15 +21,15 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @DisplayName("A request")
 class RequestRemindersTest {
-  private static final TenantUser MK = LearningFixture.user("mk-together", "grace-adeyemi");
-  private static final TenantUser DUDLEY = LearningFixture.user("dudley", "angela-dunn");
+  private static final TenantUser MK = user("mk-together", "grace-adeyemi");
+  private static final TenantUser DUDLEY = user("dudley", "angela-dunn");
 
   /** Runs the reminder job on each of the coming days, and returns what it sent. */
   private static List<String> reminders(LearningFixture fixture, TenantUser manager, int days) {
     fixture.emails(manager);
     List<String> subjects = new ArrayList<>();
     for (int day = 0; day < days; day++) {
-      fixture.pass(Duration.ofDays(1));
+      fixture.advance(Duration.ofDays(1));
       fixture.casework.reminders().enqueue(manager.partnership());
       fixture
           .emails(manager)
@@ -39,15 +39,7 @@ class RequestRemindersTest {
   }
 
   private static void giveAddress(LearningFixture fixture, TenantUser manager, String person) {
-    DemoScriptRunner.requireSuccess(
-        fixture
-            .casework
-            .people()
-            .execute(
-                manager,
-                new PersonCommand.NamePerson(
-                    new PersonId(person), person, Optional.of(person + "@example.org")),
-                CommandOptions.now()));
+    fixture.setEmail(manager, new PersonId(person), person, person + "@example.org");
   }
 
   @Test
@@ -61,13 +53,13 @@ class RequestRemindersTest {
               MK,
               "- { matter: annual-safeguarding-report, answers: { title: Last year, report-due: T+60 } }");
       PeriodReportService reports = fixture.casework.periodReports();
-      DemoScriptRunner.requireSuccess(
+      done(
           reports.execute(
               MK,
               reports.keyOf(MK, report).orElseThrow(),
               new PeriodReportCommand.RequestSection(
                   "education", new PersonId("leon-baptiste"), fixture.today().plusDays(7)),
-              CommandOptions.now()));
+              NOW));
 
       List<String> sent = reminders(fixture, MK, 12);
 

@@ -2,7 +2,14 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.candour.deploy.publication.PublishingCase.refusal;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.doStep;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.refusal;
+import static org.candour.deploy.fixture.Values.YES;
+import static org.candour.deploy.fixture.Values.words;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
@@ -22,7 +29,6 @@ import org.candour.application.common.command.CommissionCommand.RemoveReviewer;
 import org.candour.application.common.command.CommissionCommand.ReplyAsReviewer;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.IssuedInvitationLink;
@@ -30,30 +36,24 @@ import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.people.AccountProfile;
-import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
 import org.candour.application.reviews.commission.AssignedReview;
 import org.candour.application.reviews.commission.CommissionView;
-import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommissionEvent.CostKind;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.Strictness;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -64,61 +64,27 @@ class ReviewerAppointmentTest {
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final TenantUser MANAGER = user("grace-adeyemi");
   private static final TenantUser REVIEWER = user("miriam-aldous");
-  private static final String REVIEW = "review-1";
   private static final String PROMISE = "Keep a promise to the family";
 
-  private static DemoFixture original;
+  @AutoClose
+  private static final DemoFixture original = new DemoFixture(InstallationFixture.create(), START);
+
   private static String appointed;
 
-  private DemoFixture demo;
-  private Casework casework;
+  @AutoClose private final DemoFixture demo = original.copy(MK.value());
+  private final Casework casework = demo.casework;
   private String reference = appointed;
 
   @BeforeAll
   static void start() throws Exception {
-    original = new DemoFixture(InstallationFixture.create(), START);
     DemoPeopleFixture.copyInto(original.installation, MK.value());
     appointed = runScript(original, line -> true);
   }
 
-  @AfterAll
-  static void stop() {
-    original.close();
-  }
-
-  @BeforeEach
-  void copy() throws Exception {
-    demo = original.copy(MK.value());
-    casework = demo.casework;
-  }
-
-  @AfterEach
-  void closeCopy() {
-    demo.close();
-  }
-
   /** Runs the script as far as its lines are wanted, and returns the case's reference. */
   private static String runScript(DemoFixture demo, Predicate<JsonNode> wanted) {
-    Framework framework = demo.provisioner.framework(MK);
-    JsonNode script =
-        DemoDataFiles.read(MK.value())
-            .valueStream()
-            .filter(one -> one.toString().contains("appoint-reviewer"))
-            .findFirst()
-            .orElseThrow();
-    DemoScriptRunner runner =
-        new DemoScriptRunner(
-            demo.casework,
-            new DemoDocumentGenerator(demo.attachments, demo.packs),
-            MK,
-            framework,
-            new DemoScriptDates(
-                LondonTime.dayOf(START), BankHolidays.of(framework.bankHolidays())));
-    runner.run(
-        JsonSerialisation.MAPPER
-            .createArrayNode()
-            .addAll(script.path("lines").valueStream().takeWhile(wanted).toList()));
-    return runner.reference();
+    var lines = DemoFixture.scriptWith(MK, "appoint-reviewer").valueStream().takeWhile(wanted);
+    return demo.run(MK, JsonSerialisation.MAPPER.createArrayNode().addAll(lines.toList()));
   }
 
   private String reviewWithoutCandidates() {
@@ -130,11 +96,11 @@ class ReviewerAppointmentTest {
   }
 
   private Outcome<CommissionView> execute(TenantUser user, CommissionCommand command) {
-    return casework.commissions().execute(user, reference, command, CommandOptions.now());
+    return casework.commissions().execute(user, reference, command, NOW);
   }
 
-  private CommissionView done(TenantUser user, CommissionCommand command) {
-    return DemoScriptRunner.requireSuccess(execute(user, command));
+  private CommissionView commission(TenantUser user, CommissionCommand command) {
+    return done(execute(user, command));
   }
 
   private CommissionView.OfReview review(TenantUser user) {
@@ -142,13 +108,8 @@ class ReviewerAppointmentTest {
   }
 
   private long addCandidate(String name, String address, long pence) {
-    Map<String, Value> criteria =
-        Map.of(
-            "reviewer-independent",
-            new Value.YesNo(true),
-            "reviewer-qualified",
-            new Value.YesNo(true));
-    done(
+    Map<String, Value> criteria = Map.of("reviewer-independent", YES, "reviewer-qualified", YES);
+    commission(
         MANAGER,
         new RecordCandidate(
             REVIEW,
@@ -158,22 +119,15 @@ class ReviewerAppointmentTest {
             Optional.empty(),
             Optional.empty(),
             criteria));
-    DemoScriptRunner.requireSuccess(choose(name));
+    done(choose(name));
     List<Candidate> all = review(MANAGER).commission().candidates();
     return all.get(all.size() - 1).sequence();
   }
 
   private Outcome<?> choose(String name) {
     Map<String, Value> answers =
-        Map.of("chosen-candidate", new Value.Text(name), "best-value", new Value.Text("Invented."));
-    return casework
-        .cases()
-        .execute(
-            user("susan-bright"),
-            reference,
-            new ProgressCommand.DoStep(
-                REVIEW, "best-value", Optional.empty(), Optional.empty(), answers),
-            CommandOptions.now());
+        Map.of("chosen-candidate", words(name), "best-value", words("Invented."));
+    return demo.attempt(user("susan-bright"), reference, doStep("best-value", answers));
   }
 
   private static AppointReviewer appoint(long candidate) {
@@ -182,7 +136,7 @@ class ReviewerAppointmentTest {
   }
 
   private void removeReviewer() {
-    done(
+    commission(
         MANAGER,
         new RemoveReviewer(
             REVIEW,
@@ -202,7 +156,7 @@ class ReviewerAppointmentTest {
 
   @Test
   void the_reviewer_reads_this_review_and_no_other_until_appointed_to_it() {
-    assertThat(casework.cases().view(REVIEWER, reference).orElseThrow().reads(REVIEW)).isTrue();
+    assertThat(demo.view(REVIEWER, reference).reads(REVIEW)).isTrue();
     assertThat(listedFor(REVIEWER)).containsExactly(reference);
     Caller caller = casework.partnerships().resolveCaller(REVIEWER).orElseThrow();
     assertThat(caller.role()).isEqualTo(PrimaryRole.REVIEWER);
@@ -215,18 +169,13 @@ class ReviewerAppointmentTest {
   }
 
   @Test
-  void the_reviewer_sees_no_rival_quote_reason_or_cost() {
-    String history = casework.cases().view(REVIEWER, reference).orElseThrow().history().toString();
+  void the_reviewer_sees_no_rival_quote_reason_or_cost_which_subject_access_finds() {
+    String history = demo.view(REVIEWER, reference).history().toString();
     assertThat(history)
         .contains("Which method do you propose")
         .doesNotContain("Howard Teale", "lower quote", "knows the subject", "Legal advice");
     assertThat(review(user("susan-bright")).commission().candidates()).hasSize(2);
-  }
-
-  @Test
-  void subject_access_treats_a_candidates_whole_entry_as_about_them() {
-    PersonQuery howard = new PersonQuery(List.of("Howard Teale"), Optional.empty());
-    assertThat(casework.subjectAccess().search(MANAGER, howard, 1).orElseThrow().results().rows())
+    assertThat(demo.recordsAbout(MANAGER, "Howard Teale"))
         .flatMap(SubjectAccessResults.Result::excerpts)
         .extracting(SubjectAccessResults.Excerpt::section)
         .anyMatch(title -> title.endsWith("Candidate for reviewer recorded (Howard Teale)"));
@@ -241,14 +190,13 @@ class ReviewerAppointmentTest {
         .containsExactly("overspend-escalated");
 
     Optional<Long> fee = costs.of(CostKind.COMMITMENT).findFirst().map(Costs.Line::sequence);
-    done(MANAGER, cost(CostKind.INVOICE, 200_000, fee));
+    commission(MANAGER, cost(CostKind.INVOICE, 200_000, fee));
     assertThat(review(MANAGER).commission().costs().total()).isEqualTo(850_000);
-    assertThat(refusal(execute(MANAGER, cost(CostKind.CREDIT, 900_000, Optional.empty()))))
-        .contains("more than the total");
-    assertThat(refusal(execute(MANAGER, cost(CostKind.INVOICE, -1, Optional.empty()))))
-        .contains("more than £0");
-    assertThat(refusal(execute(REVIEWER, cost(CostKind.INVOICE, 1, Optional.empty()))))
-        .contains("Only the business unit");
+    assertRefused(
+        execute(MANAGER, cost(CostKind.CREDIT, 900_000, Optional.empty())), "more than the total");
+    assertRefused(execute(MANAGER, cost(CostKind.INVOICE, -1, Optional.empty())), "more than £0");
+    assertRefused(
+        execute(REVIEWER, cost(CostKind.INVOICE, 1, Optional.empty())), "Only the business unit");
   }
 
   @Test
@@ -256,10 +204,10 @@ class ReviewerAppointmentTest {
     removeReviewer();
     assertThat(casework.cases().view(REVIEWER, reference)).isEmpty();
     assertThat(listedFor(REVIEWER)).isEmpty();
-    done(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
+    commission(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
 
     IssuedInvitationLink link =
-        done(MANAGER, appoint(addCandidate("Ivo Lane", "ivo@example.org", 400_000)))
+        commission(MANAGER, appoint(addCandidate("Ivo Lane", "ivo@example.org", 400_000)))
             .link()
             .orElseThrow();
     assertThat(review(MANAGER).reviewers())
@@ -270,8 +218,7 @@ class ReviewerAppointmentTest {
         .extracting(CommissionView.Reviewer::name)
         .isEqualTo("Ivo Lane");
     TenantUser ivo = user("ivo");
-    DemoScriptRunner.requireSuccess(
-        casework.invitationAcceptance().acceptInvitation(ivo, AccountProfile.DEMO, link.secret()));
+    done(casework.invitationAcceptance().acceptInvitation(ivo, AccountProfile.DEMO, link.secret()));
 
     assertThat(casework.commissions().assignedTo(ivo).orElseThrow())
         .extracting(AssignedReview::reference, AssignedReview::requests)
@@ -281,18 +228,21 @@ class ReviewerAppointmentTest {
     ReplyAsReviewer reply =
         new ReplyAsReviewer(
             REVIEW, review(ivo).commission().unanswered().get(0).asked().place(), "I will.");
-    assertThat(refusal(execute(MANAGER, reply))).contains("Only this review’s reviewer");
-    done(ivo, reply);
+    assertRefused(execute(MANAGER, reply), "Only this review’s reviewer");
+    commission(ivo, reply);
     assertThat(casework.home().view(ivo).orElseThrow().tasks().dated())
         .noneMatch(row -> row.stepName().equals("Reply to a written request"));
-    assertThat(refusal(execute(ivo, reply))).contains("not waiting for a reply");
+    assertRefused(execute(ivo, reply), "not waiting for a reply");
   }
 
   @Test
-  void ending_an_appointment_withdraws_its_unused_invitation() {
+  void an_invitation_needs_an_address_and_is_withdrawn_when_its_appointment_ends() {
     removeReviewer();
+    long una = addCandidateWithinBudget("");
+    assertRefused(execute(MANAGER, appoint(una)), "email address");
+    assertThat(refusal(execute(MANAGER, appointAt(una, "una")))).isEqualTo(WorkEmailAddress.WRONG);
     IssuedInvitationLink link =
-        done(MANAGER, appoint(addCandidateWithinBudget("una@example.org"))).link().orElseThrow();
+        commission(MANAGER, appointAt(una, "una@example.org")).link().orElseThrow();
     removeReviewer();
     casework
         .invitationAcceptance()
@@ -301,40 +251,22 @@ class ReviewerAppointmentTest {
   }
 
   private long addCandidateWithinBudget(String address) {
-    done(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
+    commission(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
     return addCandidate("Una Cole", address, 450_000);
   }
 
   @Test
   void a_higher_quote_takes_a_reason_and_agency_staff_are_not_independent() {
-    casework
-        .people()
-        .execute(
-            MANAGER,
-            new PersonCommand.NamePerson(
-                new PersonId("tom-ferris"), "Tom Ferris", Optional.of("tom@example.org")),
-            CommandOptions.now());
+    demo.setEmail(MANAGER, new PersonId("tom-ferris"), "Tom Ferris", "tom@example.org");
     long candidate = addCandidateWithinBudget("tom@example.org");
-    assertThat(
-            refusal(
-                execute(
-                    MANAGER,
-                    new AppointReviewer(
-                        REVIEW, candidate, Optional.empty(), Optional.empty(), Map.of(), true))))
-        .contains("another quote is lower");
-    assertThat(refusal(execute(MANAGER, appoint(candidate))))
-        .contains("one of the partnership’s agencies");
+    assertRefused(
+        execute(
+            MANAGER,
+            new AppointReviewer(
+                REVIEW, candidate, Optional.empty(), Optional.empty(), Map.of(), true)),
+        "another quote is lower");
+    assertRefused(execute(MANAGER, appoint(candidate)), "one of the partnership’s agencies");
     assertThat(review(MANAGER).reviewers()).hasSize(1);
-  }
-
-  @Test
-  void a_missing_address_is_given_with_the_appointment() {
-    removeReviewer();
-    long una = addCandidateWithinBudget("");
-
-    assertThat(refusal(execute(MANAGER, appoint(una)))).contains("email address");
-    assertThat(refusal(execute(MANAGER, appointAt(una, "una")))).isEqualTo(WorkEmailAddress.WRONG);
-    assertThat(done(MANAGER, appointAt(una, "una@example.org")).link()).isPresent();
   }
 
   private static AppointReviewer appointAt(long candidate, String address) {
@@ -348,11 +280,11 @@ class ReviewerAppointmentTest {
     long una = addCandidateWithinBudget("una@example.org");
     long ivo = addCandidate("Ivo Lane", "ivo.lane@example.org", 400_000);
 
-    assertThat(refusal(choose("Ivo"))).contains("one of this review’s candidates");
-    assertThat(refusal(execute(MANAGER, appoint(una)))).contains("not the candidate chosen");
-    assertThat(refusal(execute(MANAGER, appointAt(ivo, "una@example.org"))))
-        .contains("already has an email address");
-    done(MANAGER, appoint(ivo));
+    assertRefused(choose("Ivo"), "one of this review’s candidates");
+    assertRefused(execute(MANAGER, appoint(una)), "not the candidate chosen");
+    assertRefused(
+        execute(MANAGER, appointAt(ivo, "una@example.org")), "already has an email address");
+    commission(MANAGER, appoint(ivo));
   }
 
   @Test
@@ -360,14 +292,7 @@ class ReviewerAppointmentTest {
     TenantUser lead = user("nina-calloway");
     assertThat(ownTasks(lead)).doesNotContain(PROMISE);
 
-    DemoScriptRunner.requireSuccess(
-        casework
-            .cases()
-            .execute(
-                MANAGER,
-                reference,
-                new ContactCommand.NameFamilyContact(lead.person()),
-                CommandOptions.now()));
+    demo.onCase(MANAGER, reference, new ContactCommand.NameFamilyContact(lead.person()));
 
     assertThat(ownTasks(lead)).contains(PROMISE);
     assertThat(ownTasks(MANAGER)).doesNotContain(PROMISE);
@@ -382,46 +307,30 @@ class ReviewerAppointmentTest {
 
   @Test
   void reporting_an_appointment_that_breaks_a_rule_invites_no_one() {
-    done(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
+    commission(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
     long notIndependent = review(MANAGER).commission().candidates().get(1).sequence();
-    CommandOptions report = CommandOptions.now().reportedAt(new AtInstant(START));
-    assertThat(
-            refusal(
-                casework
-                    .commissions()
-                    .execute(MANAGER, reference, appoint(notIndependent), report)))
-        .contains("independent");
+    CommandOptions report = NOW.reportedAt(new AtInstant(START));
+    assertRefused(
+        casework.commissions().execute(MANAGER, reference, appoint(notIndependent), report),
+        "independent");
     assertThat(review(MANAGER).reviewers()).hasSize(1);
   }
 
   private void a_step_ticked_by_an_older_client_is_a_gap_until_a_reviewer_is_named() {
     ProgressCommand.DoStep tick =
-        new ProgressCommand.DoStep(
-            REVIEW,
-            "reviewer",
-            Optional.empty(),
-            Optional.empty(),
-            Map.of(
-                "reviewer-independent",
-                new Value.YesNo(true),
-                "reviewer-qualified",
-                new Value.YesNo(true)));
-    assertThat(refusal(casework.cases().execute(MANAGER, reference, tick, CommandOptions.now())))
-        .contains("appointing a candidate");
-    DemoScriptRunner.requireSuccess(
-        casework
-            .cases()
-            .execute(MANAGER, reference, tick, CommandOptions.now().with(Strictness.LENIENT)));
+        doStep("reviewer", Map.of("reviewer-independent", YES, "reviewer-qualified", YES));
+    assertRefused(demo.attempt(MANAGER, reference, tick), "appointing a candidate");
+    demo.onCase(MANAGER, reference, tick, NOW.with(Strictness.LENIENT));
     assertThat(gaps()).contains(Commission.UNNAMED);
     assertThat(casework.cases().view(REVIEWER, reference)).isEmpty();
 
-    done(MANAGER, appoint(addCandidate("Miriam Aldous", "miriam-aldous@example.org", 100)));
+    commission(MANAGER, appoint(addCandidate("Miriam Aldous", "miriam-aldous@example.org", 100)));
     assertThat(gaps()).doesNotContain(Commission.UNNAMED);
     assertThat(casework.cases().view(REVIEWER, reference)).isPresent();
   }
 
   private List<String> gaps() {
-    CaseView view = casework.cases().view(MANAGER, reference).orElseThrow();
+    CaseView view = demo.view(MANAGER, reference);
     return Gaps.in(view.assessment(), view.history()).stream().map(Gaps.Gap::description).toList();
   }
 }

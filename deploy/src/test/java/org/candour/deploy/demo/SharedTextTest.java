@@ -1,8 +1,18 @@
 package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
-import static org.candour.deploy.publication.PublishingCase.refusal;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Commands.miltonKeynesReferral;
+import static org.candour.deploy.fixture.Commands.recordFinding;
+import static org.candour.deploy.fixture.Commands.refusal;
+import static org.candour.deploy.fixture.Values.pastFinding;
+import static org.candour.deploy.fixture.Values.pastReview;
+import static org.candour.deploy.fixture.Values.textFile;
+import static org.candour.deploy.fixture.Values.words;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,7 +20,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +37,6 @@ import org.candour.application.assurance.learning.LearningItem;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.IncomingFile;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
@@ -37,7 +45,6 @@ import org.candour.application.common.command.DisclosureCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
@@ -45,17 +52,14 @@ import org.candour.application.common.disclosure.ReferredText;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.StoredValue;
-import org.candour.application.common.store.disclosure.DisclosureRepository;
-import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.records.copies.Copy;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.StoredData;
+import org.candour.deploy.fixture.Values;
 import org.candour.domain.body.Agency;
-import org.candour.domain.body.MeetingMode;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.CaseLinkEvent;
@@ -65,13 +69,11 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.proof.ByteString;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -83,30 +85,17 @@ class SharedTextTest {
   private static final TenantUser UNIT = user("grace-adeyemi");
   private static final TenantUser SURGERY = user("sunil-mehra");
   private static final TenantUser MEMBER = user("joanne-tranter");
-  private static final String REVIEW = "review-1";
+  private static final ErasureCommand.Erase ERASE_NAME = erasure(2, "subject-name");
   private static final String BODY = "csp";
-  private static final CommandOptions NOW = CommandOptions.now();
   private static final CommandOptions CONFIRMED = NOW.confirmingMatches("It is someone else.");
 
-  private static DemoFixture fixture;
-  private static Casework casework;
+  @AutoClose private static final DemoFixture fixture = DemoFixture.copyOf("mk-together");
+  private static final Casework casework = fixture.casework;
   private static String meeting;
 
   @BeforeAll
   static void open() throws Exception {
-    fixture = DemoFixture.copyOf("mk-together");
-    casework = fixture.casework;
-    meeting =
-        done(casework
-                .meetings()
-                .call(UNIT, BODY, new OnDate(LocalDate.of(2026, 9, 1)), MeetingMode.IN_ROOM, NOW))
-            .status()
-            .meeting();
-  }
-
-  @AfterAll
-  static void close() {
-    fixture.close();
+    meeting = fixture.book(UNIT, BODY, new OnDate(LocalDate.of(2026, 9, 1)));
   }
 
   @Test
@@ -116,25 +105,23 @@ class SharedTextTest {
     DelayCommand delay =
         new DelayCommand.StartDelay(
             REVIEW, DelayKind.INQUEST, today, today.plusDays(30), "The inquest on Orla is in May.");
-    assertThat(refusal(casework.cases().execute(UNIT, reference, delay, NOW))).contains("“Orla”");
+    assertRefused(fixture.attempt(UNIT, reference, delay), "“Orla”");
   }
 
   @Test
   void takes_a_reason_each_time_its_audience_widens() {
     String reference = refer("Robin Quennell");
-    assertThat(refusal(finding(reference, "Quennell was not seen alone.", false, NOW)))
-        .contains("“Quennell”");
+    assertRefused(finding(reference, "Quennell was not seen alone.", false, NOW), "“Quennell”");
     done(finding(reference, "Quennell was not seen alone.", false, CONFIRMED));
     String id = new LearningJournal(history(reference)).findings().get(0).id();
     LearningCommand share =
         new LearningCommand.ClassifyFinding(
             REVIEW, id, List.of("neglect"), false, false, true, List.of());
 
-    assertThat(refusal(casework.learning().execute(UNIT, reference, share, NOW)))
-        .contains("“Quennell”");
+    assertRefused(casework.learning().execute(UNIT, reference, share, NOW), "“Quennell”");
     assertThat(sharedFindings()).doesNotContain("Quennell");
     done(casework.learning().execute(UNIT, reference, share, CONFIRMED));
-    done(casework.learning().execute(UNIT, reference, share, NOW));
+    fixture.onLearning(UNIT, reference, share);
     assertThat(sharedFindings()).contains("Quennell");
     assertThat(history(reference).toString()).contains("It is someone else.");
   }
@@ -142,37 +129,25 @@ class SharedTextTest {
   @Test
   void is_checked_in_an_action_its_correction_and_its_files() throws IOException {
     String reference = refer("Tamsin Yaxley");
-    assertThat(refusal(action(reference, "Visit Tamsin.", NOW))).contains("“Tamsin”");
+    assertRefused(action(reference, "Visit Tamsin.", NOW), "“Tamsin”");
     long sequence = done(action(reference, "Visit the family.", NOW)).history().size();
-    assertThat(
-            refusal(
-                casework
-                    .cases()
-                    .execute(
-                        UNIT,
-                        reference,
-                        new CorrectionCommand.Correct(
-                            sequence,
-                            ActionPlanEvent.ActionAgreed.TEXT,
-                            new Value.Text("Visit the Yaxleys.")),
-                        NOW)))
-        .contains("“Yaxleys”");
-    assertThat(
-            refusal(
-                attach(
-                    new AttachmentTarget.InCase(
-                        reference,
-                        Optional.of(new ReviewStepKey(REVIEW, "action-1")),
-                        Optional.empty(),
-                        Optional.empty()),
-                    "Tamsin was seen.")))
-        .contains("“Tamsin”");
-    assertThat(
-            refusal(
-                attach(
-                    new AttachmentTarget.AtMeeting(BODY, meeting, Optional.empty()),
-                    "Tamsin Yaxley was seen.")))
-        .contains("“Tamsin Yaxley”");
+    assertRefused(
+        fixture.attempt(
+            UNIT,
+            reference,
+            new CorrectionCommand.Correct(
+                sequence, ActionPlanEvent.ActionAgreed.TEXT, words("Visit the Yaxleys."))),
+        "“Yaxleys”");
+    assertRefused(
+        attach(
+            new AttachmentTarget.InCase(
+                reference,
+                Optional.of(new ReviewStepKey(REVIEW, "action-1")),
+                Optional.empty(),
+                Optional.empty()),
+            "Tamsin was seen."),
+        "“Tamsin”");
+    assertRefused(attach(papers(), "Tamsin Yaxley was seen."), "“Tamsin Yaxley”");
     done(attach(new AttachmentTarget.InCase(reference), "Tamsin Yaxley was seen."));
   }
 
@@ -214,16 +189,9 @@ class SharedTextTest {
                 reference,
                 new CaseLinkCommand.LinkCase(linked, CaseLinkEvent.Relation.SAME_FAMILY),
                 NOW));
-    assertThat(refusal(action(reference, "Visit Isolde.", NOW))).contains("“Isolde”");
+    assertRefused(action(reference, "Visit Isolde.", NOW), "“Isolde”");
 
-    done(
-        casework
-            .access()
-            .execute(
-                UNIT,
-                linked,
-                new AccessCommand.DeclareConflict(UNIT.person(), "A relative."),
-                NOW));
+    fixture.declareConflict(UNIT, linked, UNIT.person());
     done(action(reference, "Visit Isolde.", NOW));
   }
 
@@ -267,23 +235,14 @@ class SharedTextTest {
                     step,
                     "tvp",
                     Optional.of("return"),
-                    Map.of("what-is-known", new Value.Text("The uncle's phone is watched.")),
+                    Map.of("what-is-known", words("The uncle's phone is watched.")),
                     Map.of()),
                 NOW));
-    done(
-        casework
-            .returnChanges()
-            .execute(
-                police,
-                reference,
-                new ReturnChangeCommand.RestrictReturn(
-                    REVIEW, step, "tvp", Set.of("what-is-known"), Set.of()),
-                NOW));
+    fixture.restrict(police, reference, step, "tvp", "what-is-known");
 
-    assertThat(refusal(action(reference, "The uncle’s phone is watched.", CONFIRMED)))
-        .contains("an agency has restricted");
-    assertThat(refusal(item(UNIT, "The uncle’s phone is watched", NOW)))
-        .contains("an agency has restricted");
+    assertRefused(
+        action(reference, "The uncle’s phone is watched.", CONFIRMED), "an agency has restricted");
+    assertRefused(item(UNIT, "The uncle’s phone is watched", NOW), "an agency has restricted");
   }
 
   @Test
@@ -300,16 +259,14 @@ class SharedTextTest {
         .extracting(ReferredText::author)
         .isEqualTo("Joanne Tranter");
     assertThat(casework.referredTexts().list(MEMBER)).isEmpty();
-    assertThat(
-            refusal(
-                casework
-                    .referredTexts()
-                    .confirm(
-                        MEMBER,
-                        new DisclosureCommand.ConfirmMatches(
-                            referred(reference).get(0).id(), "Fine."),
-                        NOW)))
-        .contains("no longer");
+    assertRefused(
+        casework
+            .referredTexts()
+            .confirm(
+                MEMBER,
+                new DisclosureCommand.ConfirmMatches(referred(reference).get(0).id(), "Fine."),
+                NOW),
+        "no longer");
   }
 
   @Test
@@ -319,18 +276,10 @@ class SharedTextTest {
     done(finding(reference, "Lucan Tranter was not heard.", true, CONFIRMED));
     done(item(UNIT, "An update on Lucan Tranter", CONFIRMED));
     done(attach(new AttachmentTarget.InCase(reference), "Lucan was seen."));
-    done(
-        fixture.attachments.attach(
-            UNIT,
-            new AttachmentTarget.AtMeeting(BODY, meeting, Optional.empty()),
-            file("About Lucan Tranter."),
-            CONFIRMED));
+    done(fixture.attachments.attach(UNIT, papers(), file("About Lucan Tranter."), CONFIRMED));
     done(finding(refer("Odile Farthing"), "As with Lucan Tranter.", true, NOW));
-    ErasureScope scope = new ErasureScope.Case(reference);
-    ErasureCommand.Erase erase =
-        new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(2, "subject-name")), "The family asked.");
-    assertThat(casework.erasure().preview(UNIT, scope, erase).orElseThrow().copies())
+
+    assertThat(copiesOfName(reference))
         .extracting(Copy::fate)
         .containsExactly(
             Copy.Fate.REDACTED,
@@ -340,7 +289,7 @@ class SharedTextTest {
             Copy.Fate.REDACTED,
             Copy.Fate.ERASED);
 
-    CaseView after = done(casework.cases().execute(UNIT, reference, erase, NOW));
+    CaseView after = fixture.onCase(UNIT, reference, ERASE_NAME);
 
     assertThat(after.formatter().of(after.history().get(after.history().size() - 1)).by())
         .isEqualTo("Candour, automatically");
@@ -354,10 +303,8 @@ class SharedTextTest {
         .contains("An update on " + Redactor.MARKER);
     for (String subject : List.of(after.id(), Ids.ofBody(BODY))) {
       List<StoredValue> stored =
-          fixture
-              .installation
-              .store()
-              .inTransactionWithRetry(tx -> tx.journals().values(UNIT.partnership(), subject));
+          fixture.store.inTransactionWithRetry(
+              tx -> tx.journals().values(UNIT.partnership(), subject));
       assertThat(stored.stream().flatMap(value -> value.content().stream()).map(ByteString::utf8))
           .isNotEmpty()
           .noneMatch(text -> text.contains("Lucan"));
@@ -370,20 +317,9 @@ class SharedTextTest {
     String reference = refer("April Law");
     done(
         fixture.attachments.attach(
-            UNIT,
-            new AttachmentTarget.AtMeeting(BODY, meeting, Optional.empty()),
-            file("School support for April Law."),
-            CONFIRMED));
-    ErasureCommand.Erase erase =
-        new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(2, "subject-name")), "The family asked.");
+            UNIT, papers(), file("School support for April Law."), CONFIRMED));
 
-    assertThat(
-            casework
-                .erasure()
-                .preview(UNIT, new ErasureScope.Case(reference), erase)
-                .orElseThrow()
-                .copies())
+    assertThat(copiesOfName(reference))
         .filteredOn(copy -> copy.label().contains("Attached file"))
         .extracting(Copy::fate)
         .containsExactly(Copy.Fate.ERASED);
@@ -404,78 +340,25 @@ class SharedTextTest {
             new AttachmentTarget.InCase(reference),
             new IncomingFile("Scan.pdf", new ByteArrayInputStream(scan.toByteArray())),
             NOW));
-    ErasureCommand.Erase erase =
-        new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(2, "subject-name")), "The family asked.");
 
-    assertThat(
-            casework
-                .erasure()
-                .preview(UNIT, new ErasureScope.Case(reference), erase)
-                .orElseThrow()
-                .copies())
-        .extracting(Copy::fate)
-        .containsExactly(Copy.Fate.UPLOADED);
+    assertThat(copiesOfName(reference)).extracting(Copy::fate).containsExactly(Copy.Fate.UPLOADED);
   }
 
   @Test
   void imported_history_loses_an_erased_name() {
     String reference = refer("Ines Marlowe");
     String text = "Ask about Ines Marlowe.";
-    PastItem finding =
-        new PastItem(
-            "F",
-            PastItem.Kind.FINDING,
-            "1",
-            "",
-            text,
-            List.of(),
-            false,
-            PastItem.Progress.NONE,
-            "",
-            "");
+    PastItem finding = pastFinding("F", text, List.of());
     LocalDate received = LocalDate.of(2020, 5, 6);
-    PastReview.Dates dates =
-        new PastReview.Dates(
-            received,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
     PastReview past =
-        new PastReview(
-            "P",
-            "OLD-1",
-            "child-rapid-review",
-            text,
-            "",
-            dates,
-            List.of(),
-            "",
-            "",
-            received,
-            List.of(finding));
-    fixture
-        .installation
-        .store()
-        .inTransactionWithRetry(
-            tx -> {
-              tx.repository(HistoryRepository.class).save(UNIT.partnership(), List.of(past));
-              return true;
-            });
-    ErasureCommand.Erase erase =
-        new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(2, "subject-name")), "The family asked.");
-    assertThat(
-            casework
-                .erasure()
-                .preview(UNIT, new ErasureScope.Case(reference), erase)
-                .orElseThrow()
-                .copies())
+        pastReview("OLD-1", "child-rapid-review", received, List.of(), finding)
+            .reworded(any -> text);
+    fixture.installation.saveHistory(UNIT.partnership(), List.of(past));
+
+    assertThat(copiesOfName(reference))
         .containsExactly(new Copy("Past review " + past.reference(), Copy.Fate.REDACTED));
 
-    done(casework.cases().execute(UNIT, reference, erase, NOW));
+    fixture.onCase(UNIT, reference, ERASE_NAME);
 
     assertThat(casework.history().view(UNIT, past.id()).orElseThrow().review())
         .isEqualTo(past.reworded(earlier -> "Ask about " + Redactor.MARKER + "."));
@@ -494,21 +377,14 @@ class SharedTextTest {
             agency.isOrganisation()
                 && item.label().contains(agency.name().replaceFirst(" \\(.*", ""));
     assertThat(framework().agencies().values()).anyMatch(named);
-    done(
-        casework
-            .erasure()
-            .erase(
-                UNIT,
-                scope,
-                new ErasureCommand.EraseItems(Set.of(item.id()), "It is a childminder."),
-                NOW));
+    fixture.eraseItems(UNIT, scope, Set.of(item.id()));
     assertThat(framework().agencies().values()).noneMatch(named);
   }
 
   @Test
   void a_board_that_only_receives_a_report_sees_that_report() {
     List<CaseView> received = new ArrayList<>();
-    String reference = consideredCase();
+    String reference = fixture.caseOf(UNIT, "Maureen Oakes");
     for (DemoUser person : DemoUser.all()) {
       TenantUser reader = new TenantUser(UNIT.partnership(), person.person());
       casework
@@ -545,29 +421,8 @@ class SharedTextTest {
             });
   }
 
-  private static String consideredCase() {
-    return fixture
-        .installation
-        .store()
-        .inTransactionWithRetry(
-            tx ->
-                tx.repository(DisclosureRepository.class).everyRecord(UNIT.partnership()).stream()
-                    .filter(
-                        row ->
-                            tx.meetings().ofCase(UNIT.partnership(), row.id()).stream()
-                                .anyMatch(
-                                    listing ->
-                                        listing
-                                            .item()
-                                            .step()
-                                            .equals(Optional.of("partnership-considers"))))
-                    .findFirst()
-                    .orElseThrow()
-                    .reference());
-  }
-
   private static TenantUser user(String id) {
-    return new TenantUser(new PartnershipId("mk-together"), new PersonId(id));
+    return Values.user("mk-together", id);
   }
 
   private static Framework framework() {
@@ -583,15 +438,7 @@ class SharedTextTest {
   }
 
   private static String refer(String name) {
-    JsonRequest referral =
-        json(
-            "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'subject-name': '"
-                + name
-                + "'}, 'answers': {'reason': 'Injured.'}}");
-    return done(casework
-            .cases()
-            .refer(UNIT, CaseCommandParser.referral(referral, framework()), NOW))
-        .reference();
+    return fixture.refer(UNIT, miltonKeynesReferral(name)).reference();
   }
 
   private static Outcome<CaseView> onCase(
@@ -614,12 +461,7 @@ class SharedTextTest {
       String reference, String text, boolean shared, CommandOptions options) {
     return casework
         .learning()
-        .execute(
-            UNIT,
-            reference,
-            new LearningCommand.RecordFinding(
-                REVIEW, text, List.of("neglect"), false, false, shared, List.of(), false),
-            options);
+        .execute(UNIT, reference, recordFinding(text, shared, "neglect"), options);
   }
 
   private static Outcome<?> item(TenantUser by, String title, CommandOptions options) {
@@ -639,12 +481,11 @@ class SharedTextTest {
   }
 
   private static IncomingFile file(String text) {
-    return new IncomingFile(
-        "Notes.txt", new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    return textFile("Notes.txt", text);
   }
 
   private static List<JournalEntry> history(String reference) {
-    return casework.cases().view(UNIT, reference).orElseThrow().history();
+    return fixture.view(UNIT, reference).history();
   }
 
   private static String sharedFindings() {
@@ -655,5 +496,14 @@ class SharedTextTest {
     return casework.referredTexts().list(UNIT).orElseThrow().stream()
         .filter(text -> text.matched().reference().equals(reference))
         .toList();
+  }
+
+  private static AttachmentTarget papers() {
+    return new AttachmentTarget.AtMeeting(BODY, meeting);
+  }
+
+  private static List<Copy> copiesOfName(String reference) {
+    ErasureScope scope = new ErasureScope.Case(reference);
+    return casework.erasure().preview(UNIT, scope, ERASE_NAME).orElseThrow().copies();
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.deploy.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.kentReferral;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
@@ -10,7 +11,6 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -38,10 +38,6 @@ import org.candour.application.cases.files.FileMaintenanceService;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.cases.referral.ReferralDraftService;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.PersonCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.PartnershipKeys;
 import org.candour.application.common.request.ReferenceDataCache;
@@ -53,12 +49,10 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.webhooks.SsrfGuard;
 import org.candour.application.messaging.webhooks.WebhookOutbox;
 import org.candour.application.people.InitialAppointmentService;
-import org.candour.application.people.admin.TenantProvisioner;
 import org.candour.application.policy.calendar.DeadlineRecalculator;
 import org.candour.application.records.audittrail.RestoreRecovery;
 import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.config.published.YamlPolicyTexts;
-import org.candour.deploy.admin.InitialAppointment;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.deploy.audittrail.TreeHeadSigningJob;
@@ -70,7 +64,6 @@ import org.candour.deploy.mail.MailJob;
 import org.candour.deploy.mail.ReminderJob;
 import org.candour.deploy.settings.BuildInfo;
 import org.candour.deploy.webhooks.WebhookJob;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -79,7 +72,6 @@ import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;
 import org.candour.proof.TreeHead;
-import org.candour.proof.TreeHeadDirectory;
 import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,7 +97,7 @@ class IdleJobsTest {
       Pattern.compile("(?<!abstract) class \\w+ (implements Job|extends SweepJob)");
 
   private static final Map<String, Runnable> JOBS = new LinkedHashMap<>();
-  private static InstallationFixture own;
+  private static final InstallationFixture own = InstallationFixture.create();
   private static CloseableStore store;
   private static GreenMail mailServer;
   private static Casework casework;
@@ -120,7 +112,6 @@ class IdleJobsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.create();
     // the pool keeps two connections open, so none is opened while statements are counted
     DatabaseLogin runtime = own.database().runtime();
     store = StandaloneStoreFactory.open(runtime.url(), runtime.user(), runtime.password(), 2);
@@ -128,21 +119,8 @@ class IdleJobsTest {
     mailServer.start();
     createJobs(() -> now);
 
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(store, InstallationFixture.TEXTS, () -> now);
-    provisioner.open(KENT);
-    provisioner.appoint(
-        KENT,
-        List.of(
-            InitialAppointment.ofPost(
-                HANNAH.person(), "Hannah", "county-council", "partnership-manager")));
-    casework
-        .people()
-        .execute(
-            HANNAH,
-            new PersonCommand.NamePerson(
-                HANNAH.person(), "Hannah", Optional.of("hannah@example.org")),
-            CommandOptions.now());
+    own.provisionKent(now, "Hannah");
+    own.actingAt(now).setEmail(HANNAH, HANNAH.person(), "Hannah", "hannah@example.org");
   }
 
   @AfterAll
@@ -169,8 +147,8 @@ class IdleJobsTest {
     ByteString secret = ByteString.of(new byte[32]);
     FileStorageConfig storage = FileStorageConfig.of(new FileKeys(secret));
     RecurringDutyProjector duties = new RecurringDutyProjector(store, cache, clock);
-    TreeHeadSigner signer = new TreeHeadSigner(store, KEY, heads(), clock);
-    RestoreRecovery restore = new RestoreRecovery(store, signer, heads(), cache, clock);
+    TreeHeadSigner signer = new TreeHeadSigner(store, KEY, own.headsFolder(), clock);
+    RestoreRecovery restore = new RestoreRecovery(store, signer, own.headsFolder(), cache, clock);
     DeadlineRecalculationJob deadlines =
         new DeadlineRecalculationJob(new DeadlineRecalculator(store, cache, clock), duties, clock);
     for (Job job :
@@ -224,17 +202,8 @@ class IdleJobsTest {
 
   /** Restarts the node after its leases have expired. */
   private static void restart() throws SQLException {
-    execute("update lease set held_until = '2000-01-01'");
+    own.execute("update lease set held_until = '2000-01-01'");
     createJobs(() -> now);
-  }
-
-  private static void execute(String update) throws SQLException {
-    DatabaseLogin owner = own.database().owner();
-    try (Connection connection =
-            DriverManager.getConnection(owner.url(), owner.user(), owner.password());
-        Statement statement = connection.createStatement()) {
-      statement.executeUpdate(update);
-    }
   }
 
   private static Path filesKey() {
@@ -244,10 +213,6 @@ class IdleJobsTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static TreeHeadDirectory heads() {
-    return new TreeHeadDirectory(own.home().folder().resolve("heads"));
   }
 
   private static Config config() {
@@ -297,9 +262,7 @@ class IdleJobsTest {
   }
 
   private static long number(String query) throws SQLException {
-    DatabaseLogin owner = own.database().owner();
-    try (Connection connection =
-        DriverManager.getConnection(owner.url(), owner.user(), owner.password())) {
+    try (Connection connection = own.database().connect()) {
       return number(connection, query);
     }
   }
@@ -321,9 +284,7 @@ class IdleJobsTest {
             + " ('COM_SELECT', 'COM_INSERT', 'COM_UPDATE', 'COM_DELETE')";
     now = now.plus(HOUR);
     Map<String, Long> counts = new TreeMap<>();
-    DatabaseLogin owner = own.database().owner();
-    try (Connection connection =
-        DriverManager.getConnection(owner.url(), owner.user(), owner.password())) {
+    try (Connection connection = own.database().connect()) {
       for (Map.Entry<String, Runnable> job : JOBS.entrySet()) {
         long before = number(connection, sent);
         job.getValue().run();
@@ -335,37 +296,18 @@ class IdleJobsTest {
 
   private static void openPartnerships(int from, int to) {
     ByteString text = InstallationFixture.TEXTS.bundled().get("stockport");
-    Framework framework = InstallationFixture.TEXTS.framework(text);
-    store.inTransaction(
-        tx -> {
-          for (int number = from; number < to; number++) {
-            TenantProvisioner.open(tx, new PartnershipId("idle-" + number), framework, text, now);
-          }
-          return true;
-        });
+    for (int number = from; number < to; number++) {
+      own.provision(new PartnershipId("idle-" + number), text, now);
+    }
   }
 
   /** Refers a case through another node, which tells the jobs nothing. */
   private static void refer() {
-    ReferralCommand.Refer referral =
-        new ReferralCommand.Refer(
-            "rapid-review",
-            "county-council",
-            Map.of(
-                "panel-notified", new Value.YesNo(true), "child-name", new Value.Text("Ida Quill")),
-            Map.of(
-                "national-reference",
-                new Value.Text("N-1"),
-                "initial-assessment",
-                new Value.Text("Seen at home.")));
-    Casework other =
-        new Casework(store, new ReferenceDataCache(InstallationFixture.TEXTS), () -> now);
-    assertThat(other.cases().refer(HANNAH, referral, CommandOptions.now()))
-        .isInstanceOf(Outcome.Done.class);
+    own.actingAt(now).refer(HANNAH, kentReferral("Ida Quill"));
   }
 
   private static TreeHead newestHead() throws IOException {
-    return heads().newest(KENT.value()).orElseThrow().head();
+    return own.headsFolder().newest(KENT.value()).orElseThrow().head();
   }
 
   @Test
@@ -402,7 +344,7 @@ class IdleJobsTest {
   void a_case_from_an_earlier_release_is_signed_and_projected_in_the_next_round() throws Exception {
     nextWeek();
     refer();
-    execute("delete from review_progress"); // which that release does not write
+    own.execute("delete from review_progress"); // which that release does not write
 
     round(Duration.ofMinutes(1));
 

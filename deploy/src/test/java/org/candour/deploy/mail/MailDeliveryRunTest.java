@@ -2,8 +2,6 @@ package org.candour.deploy.mail;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
@@ -16,21 +14,13 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.messaging.mail.MailOutbox;
-import org.candour.deploy.admin.InitialAppointment;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
-import org.candour.domain.body.MeetingMode;
+import org.candour.deploy.fixture.Concurrently;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -57,10 +47,6 @@ class MailDeliveryRunTest {
         Duration.ofSeconds(5));
   }
 
-  private static void done(Outcome<?> outcome) {
-    assertInstanceOf(Outcome.Done.class, outcome, outcome::toString);
-  }
-
   @Test
   void on_two_nodes_sends_each_mail_once_even_after_a_days_outage() throws Exception {
     GreenMail green = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
@@ -73,16 +59,7 @@ class MailDeliveryRunTest {
       green = new GreenMail(new ServerSetup(port, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
       green.start();
       Instant tomorrow = NOW.plus(Duration.ofDays(1));
-      ExecutorService nodes = Executors.newFixedThreadPool(2);
-      Callable<Boolean> node =
-          () -> {
-            runJob(own, port, tomorrow);
-            return true;
-          };
-      for (Future<Boolean> future : nodes.invokeAll(List.of(node, node))) {
-        assertTrue(future.get());
-      }
-      nodes.shutdown();
+      Concurrently.runTwice(() -> runJob(own, port, tomorrow));
       runJob(own, port, tomorrow.plusSeconds(60));
       MimeMessage[] all = green.getReceivedMessages();
       assertEquals(MEETINGS, all.length);
@@ -94,34 +71,12 @@ class MailDeliveryRunTest {
   }
 
   private static TenantUser queueInvitations(InstallationFixture own) {
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(
-            own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
-    provisioner.open(KENT);
-    provisioner.appoint(
-        KENT,
-        List.of(
-            InitialAppointment.ofPost(
-                HANNAH, "Hannah Frost", "county-council", "partnership-manager")));
+    own.provisionKent(NOW, "Hannah Frost");
     TenantUser hannah = new TenantUser(KENT, HANNAH);
-    done(
-        own.at(NOW)
-            .people()
-            .execute(
-                hannah,
-                new PersonCommand.NamePerson(
-                    HANNAH, "Hannah Frost", Optional.of("hannah@example.org")),
-                CommandOptions.now()));
+    own.actingAt(NOW).setEmail(hannah, HANNAH, "Hannah Frost", "hannah@example.org");
     for (int i = 0; i < MEETINGS; i++) {
-      done(
-          own.at(NOW)
-              .meetings()
-              .call(
-                  hannah,
-                  "rapid-review-group",
-                  new AtInstant(NOW.plus(Duration.ofDays(20L + i))),
-                  MeetingMode.REMOTE,
-                  CommandOptions.now()));
+      var start = new AtInstant(NOW.plus(Duration.ofDays(20L + i)));
+      own.actingAt(NOW).book(hannah, "rapid-review-group", start);
     }
     return hannah;
   }
@@ -133,8 +88,7 @@ class MailDeliveryRunTest {
     try (InstallationFixture own = InstallationFixture.create()) {
       queueInvitations(own);
       PartnershipId other = new PartnershipId("stockport");
-      new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW))
-          .open(other);
+      new TestNode(own, NOW).provisioner.open(other);
       Iterator<List<PartnershipId>> due = List.of(List.of(other), List.of(KENT)).iterator();
       AtomicLong minutes = new AtomicLong(5);
       InstantSource slow = () -> NOW.plus(Duration.ofMinutes(minutes.incrementAndGet()));
@@ -151,11 +105,7 @@ class MailDeliveryRunTest {
   }
 
   private static void runJob(InstallationFixture own, int port, Instant now) {
-    MailOutbox outbox =
-        new MailOutbox(
-            own.store(),
-            new ReferenceDataCache(InstallationFixture.TEXTS),
-            InstantSource.fixed(now));
+    MailOutbox outbox = new TestNode(own, now).outbox;
     new MailDeliveryRun(outbox, server(port), Optional.empty())
         .deliver(() -> List.of(KENT), InstantSource.system());
   }

@@ -24,9 +24,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,15 +32,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.candour.application.messaging.mail.MailFailure;
 import org.candour.application.messaging.mail.MailItem;
 import org.candour.application.messaging.mail.MailKind;
 import org.candour.application.messaging.mail.MailSender;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.messaging.mail.RenderedMail.Invitation;
+import org.candour.deploy.fixture.SelfSignedCertificate;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -52,7 +48,6 @@ import org.candour.engine.meetings.MeetingDetails;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.subethamail.smtp.MessageContext;
@@ -77,6 +72,10 @@ class SmtpConnectionTest {
         "candour@example.org",
         URI.create("https://candour.example.org"),
         Duration.ofSeconds(2));
+  }
+
+  private static SmtpConnection connect(int port, String encryption) throws Exception {
+    return SmtpConnection.connect(server(port, encryption, Optional.empty()), none());
   }
 
   private static RenderedMail mail(String to, Optional<Invitation> invitation) {
@@ -118,9 +117,7 @@ class SmtpConnectionTest {
   private static MimeMessage received(RenderedMail mail) throws Exception {
     GreenMail green = new GreenMail(new ServerSetup(0, HERE, ServerSetup.PROTOCOL_SMTP));
     green.start();
-    try (SmtpConnection relay =
-        SmtpConnection.connect(
-            server(green.getSmtp().getPort(), "none", Optional.empty()), none())) {
+    try (SmtpConnection relay = connect(green.getSmtp().getPort(), "none")) {
       assertEquals(Optional.empty(), relay.send(mail));
       assertEquals(1, green.getReceivedMessages().length);
       return green.getReceivedMessages()[0];
@@ -237,9 +234,7 @@ class SmtpConnectionTest {
             .messageHandlerFactory((MessageContext context) -> new RejectingHandler(taken))
             .build();
     choosy.start();
-    try (SmtpConnection relay =
-        SmtpConnection.connect(
-            server(choosy.getPortAllocated(), "none", Optional.empty()), none())) {
+    try (SmtpConnection relay = connect(choosy.getPortAllocated(), "none")) {
       List<Optional<MailFailure>> answers = new ArrayList<>();
       for (String to : List.of("ann", "gone", "full", "over", "ben")) {
         answers.add(relay.send(mail(to + "@example.org", Optional.empty())));
@@ -294,9 +289,7 @@ class SmtpConnectionTest {
                     })
             .build();
     refusing.start();
-    try (SmtpConnection relay =
-        SmtpConnection.connect(
-            server(refusing.getPortAllocated(), "none", Optional.empty()), none())) {
+    try (SmtpConnection relay = connect(refusing.getPortAllocated(), "none")) {
       assertThat(relay.send(mail("ann@example.org", Optional.empty()))).contains(expected);
     } finally {
       refusing.stop();
@@ -383,62 +376,17 @@ class SmtpConnectionTest {
       assertTimeoutPreemptively(
           Duration.ofSeconds(20),
           () ->
-              assertThrows(
-                  MessagingException.class,
-                  () ->
-                      SmtpConnection.connect(
-                          server(silent.getLocalPort(), "none", Optional.empty()), none())));
+              assertThrows(MessagingException.class, () -> connect(silent.getLocalPort(), "none")));
     }
   }
 
   @Nested
   @DisplayName("over an encrypted connection")
   class Encrypted {
-    private static final char[] SECRET = "for-the-test".toCharArray();
-
-    /** Generates a certificate for localhost. */
-    private static SSLContext certified(Path folder) throws Exception {
-      Path store = folder.resolve("server.p12");
-      Process made =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                  "-genkeypair",
-                  "-alias",
-                  "server",
-                  "-keyalg",
-                  "EC",
-                  "-dname",
-                  "CN=" + HERE,
-                  "-ext",
-                  "san=ip:" + HERE,
-                  "-storetype",
-                  "PKCS12",
-                  "-keystore",
-                  store.toString(),
-                  "-storepass",
-                  new String(SECRET))
-              .inheritIO()
-              .start();
-      assertEquals(0, made.waitFor());
-      KeyStore keys = KeyStore.getInstance("PKCS12");
-      try (InputStream in = Files.newInputStream(store)) {
-        keys.load(in, SECRET);
-      }
-      KeyManagerFactory own = KeyManagerFactory.getInstance("PKIX");
-      own.init(keys, SECRET);
-      KeyStore trusted = KeyStore.getInstance("PKCS12");
-      trusted.load(null, null);
-      trusted.setCertificateEntry("server", keys.getCertificate("server"));
-      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-      trust.init(trusted);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(own.getKeyManagers(), trust.getTrustManagers(), null);
-      return context;
-    }
 
     @Test
-    void authenticates_and_is_accepted(@TempDir Path folder) throws Exception {
-      SSLContext context = certified(folder);
+    void authenticates_and_is_accepted() throws Exception {
+      SSLContext context = SelfSignedCertificate.forHost(HERE);
       List<String> taken = new ArrayList<>();
       SMTPServer strict =
           SMTPServer.port(0)
@@ -490,10 +438,7 @@ class SmtpConnectionTest {
       plain.start();
       try {
         assertThrows(
-            MessagingException.class,
-            () ->
-                SmtpConnection.connect(
-                    server(plain.getSmtp().getPort(), "starttls", Optional.empty()), none()));
+            MessagingException.class, () -> connect(plain.getSmtp().getPort(), "starttls"));
         assertFalse(plain.getReceivedMessages().length > 0);
       } finally {
         plain.stop();

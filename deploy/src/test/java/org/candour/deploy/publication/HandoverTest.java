@@ -1,8 +1,10 @@
 package org.candour.deploy.publication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.REVIEW;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.recommend;
 import static org.candour.deploy.publication.PublishingCase.step;
 
 import java.io.ByteArrayOutputStream;
@@ -17,15 +19,9 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.ActionCommand;
-import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.business.UpcomingBusiness;
@@ -36,14 +32,11 @@ import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsSeat;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.validation.Strictness;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +46,6 @@ import org.junit.jupiter.api.Test;
 class HandoverTest {
   private static final String BOARD = "board";
   private static final String TEXT = "The refuge kept no records.";
-  private static final CommandOptions NOW = CommandOptions.now();
   private static final LocalDate TODAY = LocalDate.of(2026, 6, 1);
   private static final String STEPS =
       """
@@ -73,20 +65,10 @@ class HandoverTest {
           decides by: not set
       """;
 
-  private static InstallationFixture installation;
+  @AutoClose private static final InstallationFixture installation = InstallationFixture.create();
 
   private PublishingCase review;
   private PackTarget.OfMeeting pack;
-
-  @BeforeAll
-  static void start() throws Exception {
-    installation = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    installation.close();
-  }
 
   @Test
   void a_member_reads_it_with_an_entry_in_the_access_log_until_they_have_a_conflict_of_interest() {
@@ -102,27 +84,8 @@ class HandoverTest {
   @Test
   void words_that_an_agency_restricts_afterwards_are_withheld() {
     passOn("", "");
-    record(new AgencyCommand.NameAgencies(REVIEW, Set.of("council")));
-    done(
-        review.record(
-            "mo",
-            new ProgressCommand.DoStep(
-                REVIEW,
-                "returns",
-                Optional.of("council"),
-                Optional.empty(),
-                Map.of("known", new Value.Text(TEXT))),
-            NOW.reportedAt(new OnDate(TODAY))));
-    done(
-        review
-            .casework
-            .returnChanges()
-            .execute(
-                review.user("mo"),
-                review.reference,
-                new ReturnChangeCommand.RestrictReturn(
-                    REVIEW, "returns", "council", Set.of("known"), Set.of()),
-                NOW));
+    review.sendRestricted(TEXT);
+
     assertWithheldFrom("bea");
     assertThat(readBy("bea")).allMatch(text -> text.contains(RestrictedWords.MARKER));
   }
@@ -130,22 +93,7 @@ class HandoverTest {
   @Test
   void erased_text_goes_from_the_agenda_and_the_pack() {
     passOn("", "");
-    long sequence =
-        review
-            .casework
-            .cases()
-            .view(review.user("mo"), review.reference)
-            .orElseThrow()
-            .history()
-            .stream()
-            .filter(entry -> entry.event() instanceof ActionPlanEvent.Recommended)
-            .findFirst()
-            .orElseThrow()
-            .sequence();
-    record(
-        new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(sequence, ActionPlanEvent.Recommended.TEXT)),
-            "A mistake."));
+    review.eraseText(review.user("mo"), review.reference, TEXT);
     assertWithheldFrom("bea");
   }
 
@@ -177,20 +125,12 @@ class HandoverTest {
   void a_guest_at_the_meeting_does_not_read_it() {
     passOn("", "");
     review.waitDays(1);
-    done(
-        review
-            .casework
-            .meetings()
-            .execute(
-                review.user("mo"),
-                BOARD,
-                pack.meeting(),
-                new AttendanceCommand.Arrive(
-                    new PersonId("kit"),
-                    AttendanceClass.INVITEE,
-                    MeetingMode.IN_ROOM,
-                    Optional.empty()),
-                NOW));
+    review.atMeeting(
+        review.user("mo"),
+        BOARD,
+        pack.meeting(),
+        new AttendanceCommand.Arrive(
+            new PersonId("kit"), AttendanceClass.INVITEE, MeetingMode.IN_ROOM, Optional.empty()));
     assertWithheldFrom("kit");
   }
 
@@ -200,19 +140,17 @@ class HandoverTest {
     TenantUser manager = review.user("mo");
     String item =
         review.casework.business().upcoming(manager, BOARD).orElseThrow().items().get(0).item();
-    assertThat(
-            PublishingCase.refusal(
-                review
-                    .casework
-                    .business()
-                    .execute(
-                        manager,
-                        BOARD,
-                        pack.meeting(),
-                        new BusinessCommand.ChangeItem(
-                            item, "Learning", "", Optional.empty(), true, ""),
-                        NOW)))
-        .contains("cannot be taken in public");
+    assertRefused(
+        review
+            .casework
+            .business()
+            .execute(
+                manager,
+                BOARD,
+                pack.meeting(),
+                new BusinessCommand.ChangeItem(item, "Learning", "", Optional.empty(), true, ""),
+                NOW),
+        "cannot be taken in public");
     done(review.publicPage.turn(manager, true));
     done(
         review
@@ -264,21 +202,8 @@ class HandoverTest {
     review.appoint("bea", new HoldsSeat(BOARD, "members"), TODAY);
     pack =
         new PackTarget.OfMeeting(
-            BOARD,
-            done(review
-                    .casework
-                    .meetings()
-                    .call(
-                        review.user("mo"),
-                        BOARD,
-                        new OnDate(TODAY.plusDays(1)),
-                        MeetingMode.IN_ROOM,
-                        NOW))
-                .status()
-                .meeting());
-    record(
-        new ActionCommand.AgreeActions(
-            REVIEW, Optional.empty(), Optional.empty(), Optional.of(TEXT), List.of()));
+            BOARD, review.book(review.user("mo"), BOARD, new OnDate(TODAY.plusDays(1))));
+    record(recommend(TEXT));
     record(step("pass", Map.of()));
     done(review.packs.make(review.user("mo"), pack));
     review.packPdfs.run("node", true);
@@ -289,7 +214,7 @@ class HandoverTest {
   }
 
   private void onAccess(String person, AccessCommand command) {
-    done(review.casework.access().execute(review.user(person), review.reference, command, NOW));
+    review.onAccess(review.user(person), review.reference, command);
   }
 
   private String accessLog() {

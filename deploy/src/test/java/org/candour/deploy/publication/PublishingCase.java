@@ -1,78 +1,61 @@
 package org.candour.deploy.publication;
 
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.doStep;
+import static org.candour.deploy.fixture.Commands.doStepFor;
+import static org.candour.deploy.fixture.Commands.nameAgency;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.words;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileMaintenanceService;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
-import org.candour.application.common.command.AgencyCommand;
-import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
-import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.request.ReferenceDataCache;
-import org.candour.application.common.store.Store;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
 import org.candour.application.common.store.publication.ReleaseRow;
-import org.candour.application.meetings.packs.PackPdfGenerator;
-import org.candour.application.meetings.packs.PackService;
-import org.candour.application.meetings.packs.PackWorkTrigger;
-import org.candour.application.people.InitialAppointmentService;
-import org.candour.application.people.admin.TenantProvisioner;
-import org.candour.application.reviews.publication.PublicPageService;
-import org.candour.application.reviews.publication.PublicationService;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseView;
-import org.candour.deploy.admin.InitialAppointment;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.fixture.Commands;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.OnDate;
 import org.candour.proof.ByteString;
 
 /**
  * Test fixture: a case in a partnership of its own. Mo and Sam are the business unit, Dee is the
  * director who signs reports off, and Kit works for the council.
  */
-public final class PublishingCase {
+public final class PublishingCase extends TestNode {
   public static final String REVIEW = "review-1";
   public static final String STEP = "publish";
 
@@ -80,16 +63,6 @@ public final class PublishingCase {
 
   public final PartnershipId partnership;
   public final String reference;
-  public final Casework casework;
-  public final PublicationService publications;
-  public final PublicPageService publicPage;
-
-  final PackService packs;
-  final PackPdfGenerator packPdfs;
-  private final Store store;
-  private final AttachmentService attachments;
-  private final FileMaintenanceService maintenance;
-  private Instant now = Instant.parse("2026-06-01T09:00:00Z");
 
   public PublishingCase(InstallationFixture installation) {
     this(installation, "");
@@ -155,131 +128,56 @@ public final class PublishingCase {
         asks: { known: { name: What do you know?, takes: text } }
       """
                         .indent(6));
-    done(
-        review.record(
-            "mo", new AgencyCommand.NameAgencies(REVIEW, Set.of("council")), CommandOptions.now()));
-    done(
-        review.record(
-            "mo",
-            new ProgressCommand.DoStep(
-                REVIEW,
-                "returns",
-                Optional.of("council"),
-                Optional.empty(),
-                Map.of("known", new Value.Text(answer))),
-            CommandOptions.now().reportedAt(new AtInstant(review.now))));
-    done(
-        review
-            .casework
-            .returnChanges()
-            .execute(
-                review.user("mo"),
-                review.reference,
-                new ReturnChangeCommand.RestrictReturn(
-                    REVIEW, "returns", "council", Set.of("known"), Set.of()),
-                CommandOptions.now()));
+    review.sendRestricted(answer);
     return review;
   }
 
   PublishingCase(
       InstallationFixture installation, String suffix, UnaryOperator<String> policyChange) {
+    super(installation, Instant.parse("2026-06-01T09:00:00Z"));
     partnership = new PartnershipId("north-" + PARTNERSHIPS.incrementAndGet() + suffix);
-    store = installation.store();
-    InstantSource clock = () -> now;
-    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-    FileStorageConfig storage =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    casework = new Casework(store, cache, clock, storage);
-    attachments = new AttachmentService(store, cache, clock, storage);
-    publications = new PublicationService(store, cache, clock, storage);
-    publicPage = new PublicPageService(store, cache, clock, storage);
-    packs = new PackService(store, cache, clock, storage, new PackWorkTrigger());
-    packPdfs = new PackPdfGenerator(store, cache, clock, storage, new PackWorkTrigger());
-    maintenance = new FileMaintenanceService(store, storage, clock);
-    ByteString text = ByteString.utf8(policyChange.apply(policy().utf8()));
+
+    ByteString text =
+        ByteString.utf8(
+            policyChange.apply(InstallationFixture.policy("publication", partnership.value())));
     boolean matter = text.utf8().contains("matter: yes");
-    store.inTransactionWithRetry(
-        tx -> {
-          TenantProvisioner.open(
-              tx, partnership, InstallationFixture.TEXTS.framework(text), text, now);
-          return true;
-        });
+    installation.provision(partnership, text, clock.instant());
     LocalDate from = LocalDate.of(2026, 1, 1);
-    new InitialAppointmentService(store, cache, clock)
-        .appoint(
-            partnership,
-            Stream.of("mo", "sam")
-                .map(
-                    id ->
-                        InitialAppointment.ofPost(
-                                new PersonId(id), Sentence.capitalise(id), "council", "manager")
-                            .firstFrom(from))
-                .toList());
+    provisioner.appoint(
+        partnership, InstallationFixture.holders("council", "manager", "Mo", "Sam"), from);
     appoint("dee", new HoldsPost("director"), from);
     appoint("kit", new WorksFor("council"), from);
-    Map<String, Value> facts =
-        Map.of(
-            "child-name",
-            new Value.Text("Nia Alder"),
-            "born",
-            new Value.Moment(new OnDate(LocalDate.of(2019, 6, 10))));
-    reference =
-        done(matter
-                ? casework
-                    .matters()
-                    .open(
-                        user("mo"),
-                        "appraisal",
-                        text.utf8().contains("period report:")
-                            ? Map.of(
-                                "title",
-                                new Value.Text("The year"),
-                                "period-date",
-                                new Value.Moment(new OnDate(from)))
-                            : Map.of("title", new Value.Text("The year")),
-                        CommandOptions.now())
-                : casework
-                    .cases()
-                    .refer(
-                        user("mo"),
-                        new ReferralCommand.Refer(
-                            "appraisal",
-                            "council",
-                            facts,
-                            Map.of(
-                                "what-happened",
-                                new Value.Text("She did not arrive at Millbrook Primary School."))),
-                        CommandOptions.now()))
-            .reference();
+    if (matter) {
+      Map<String, Value> answers = new HashMap<>(Map.of("title", words("The year")));
+      if (text.utf8().contains("period report:")) {
+        answers.put("period-date", date(from));
+      }
+      reference = openMatter(user("mo"), "appraisal", answers);
+    } else {
+      var facts = Map.of("child-name", words("Nia Alder"), "born", date(LocalDate.of(2019, 6, 10)));
+      var answers =
+          Map.of("what-happened", words("She did not arrive at Millbrook Primary School."));
+      var referral = new ReferralCommand.Refer("appraisal", "council", facts, answers);
+      reference = refer(user("mo"), referral).reference();
+    }
   }
 
-  private ByteString policy() {
-    try (InputStream in = PublishingCase.class.getResourceAsStream("/publication/framework.yaml")) {
-      return ByteString.utf8(
-          new String(in.readAllBytes(), StandardCharsets.UTF_8)
-              .replace("partnership: northshire", "partnership: " + partnership.value()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Sends the council's return, and restricts its only answer. */
+  void sendRestricted(String answer) {
+    onCase(user("mo"), reference, nameAgency("council"));
+    CaseCommand sent = doStepFor("council", "returns", Map.of("known", words(answer)));
+    onCase(user("mo"), reference, sent, NOW.reportedAt(new AtInstant(clock.instant())));
+    restrict(user("mo"), reference, "returns", "council", "known");
   }
 
   void appoint(String id, Holding holding, LocalDate from) {
     PersonId person = new PersonId(id);
-    for (PeopleCommand command :
-        List.of(
-            new PersonCommand.NamePerson(person, Sentence.capitalise(id)),
-            new AppointmentCommand.Appoint(
-                person, "council", holding, from, Optional.empty(), Map.of()))) {
-      done(casework.people().execute(user("mo"), command, CommandOptions.now()));
-    }
+    onPeople(user("mo"), new PersonCommand.NamePerson(person, Sentence.capitalise(id)));
+    appoint(user("mo"), person, "council", holding, from);
   }
 
   public TenantUser user(String person) {
     return new TenantUser(partnership, new PersonId(person));
-  }
-
-  public void waitDays(int days) {
-    now = now.plus(Duration.ofDays(days));
   }
 
   /** Attaches the next version of the report, and returns its entry. */
@@ -301,7 +199,7 @@ public final class PublishingCase {
                   Optional.empty(),
                   document),
               new IncomingFile(name, new ByteArrayInputStream(content)),
-              CommandOptions.now()))
+              NOW))
           .sequence();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -310,11 +208,7 @@ public final class PublishingCase {
 
   public Outcome<?> eraseFile(long sequence) {
     return attachments.erase(
-        user("mo"),
-        new AttachmentTarget.InCase(reference),
-        sequence,
-        "It is wrong.",
-        CommandOptions.now());
+        user("mo"), new AttachmentTarget.InCase(reference), sequence, "It is wrong.", NOW);
   }
 
   public void markAwaitingScan(long sequence) {
@@ -335,33 +229,29 @@ public final class PublishingCase {
   }
 
   public Outcome<CaseView> record(String person, CaseCommand command, CommandOptions options) {
-    String tag = casework.cases().view(user(person), reference).orElseThrow().tag();
+    String tag = view(user(person), reference).tag();
     return casework.cases().execute(user(person), reference, command, options.withVersionTag(tag));
   }
 
   public static CaseCommand step(String id, Map<String, Value> answers) {
-    return new ProgressCommand.DoStep(REVIEW, id, Optional.empty(), Optional.empty(), answers);
+    return doStep(id, answers);
   }
 
   public void signOff(String option) {
-    done(
-        record(
-            "dee",
-            new DecisionCommand.Decide(REVIEW, "sign", option, Map.of()),
-            CommandOptions.now()));
+    done(record("dee", new DecisionCommand.Decide(REVIEW, "sign", option, Map.of()), NOW));
   }
 
   /** Writes the report, signs it off and sends the notice. Returns the report's entry. */
   public long signedOff(String text, String option) {
     long report = attachReport(text);
-    done(record("mo", step("write", Map.of()), CommandOptions.now()));
+    done(record("mo", step("write", Map.of()), NOW));
     signOff(option);
-    done(record("mo", step("notice", Map.of()), CommandOptions.now()));
+    done(record("mo", step("notice", Map.of()), NOW));
     return report;
   }
 
   public Outcome<PublicationView> execute(String person, PublicationCommand command) {
-    return publications.execute(user(person), reference, command, CommandOptions.now());
+    return publications.execute(user(person), reference, command, NOW);
   }
 
   public PublicationView view(String person) {
@@ -447,17 +337,11 @@ public final class PublishingCase {
   }
 
   public static <T> T done(Outcome<T> outcome) {
-    if (outcome instanceof Outcome.Done<T> done) {
-      return done.result();
-    }
-    throw new AssertionError(outcome);
+    return Commands.done(outcome);
   }
 
   /** Returns why a command was refused, as one text. */
   public static String refusal(Outcome<?> outcome) {
-    if (outcome instanceof Outcome.Refused<?> refused) {
-      return refused.reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
-    }
-    throw new AssertionError("Not refused: " + outcome.getClass().getSimpleName());
+    return Commands.refusal(outcome);
   }
 }

@@ -6,24 +6,16 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.KeyStore;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** A fake webhook receiver that listens on localhost only. */
 public final class FakeWebhookReceiver implements AutoCloseable {
-  private static final String PASSWORD = "password";
 
   private final HttpServer server;
   private final List<ReceivedRequest> told = new CopyOnWriteArrayList<>();
@@ -55,44 +47,6 @@ public final class FakeWebhookReceiver implements AutoCloseable {
     HttpsServer server = HttpsServer.create(here(), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(keys));
     return new FakeWebhookReceiver(server);
-  }
-
-  /** Returns a TLS context with a certificate for this host that only this context trusts. */
-  static SSLContext certified(String host) throws Exception {
-    Path file = Path.of("target", "told-" + UUID.randomUUID() + ".p12").toAbsolutePath();
-    Process made =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=" + host,
-                "-ext",
-                "san=dns:" + host,
-                "-storepass",
-                PASSWORD,
-                "-keystore",
-                file.toString())
-            .inheritIO()
-            .start();
-    if (made.waitFor() != 0) {
-      throw new IllegalStateException("keytool failed");
-    }
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(file)) {
-      store.load(in, PASSWORD.toCharArray());
-    }
-    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-    keys.init(store, PASSWORD.toCharArray());
-    KeyStore known = KeyStore.getInstance("PKCS12");
-    known.load(null, null);
-    known.setCertificateEntry("it", store.getCertificate("mykey"));
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(known);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-    return context;
   }
 
   private void handle(HttpExchange exchange) throws IOException {

@@ -1,6 +1,7 @@
 package org.candour.deploy.webhooks;
 
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.kentReferral;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,17 +21,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.apache.hc.core5.ssl.SSLContexts;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.command.WebhookCommand;
 import org.candour.application.common.crypto.PartnershipKeys;
@@ -40,10 +36,9 @@ import org.candour.application.messaging.webhooks.WebhookOutbox;
 import org.candour.application.messaging.webhooks.WebhookSecret;
 import org.candour.application.messaging.webhooks.WebhookService;
 import org.candour.application.messaging.webhooks.WebhooksView;
-import org.candour.deploy.admin.InitialAppointment;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
-import org.candour.domain.criteria.Value;
+import org.candour.deploy.fixture.Concurrently;
+import org.candour.deploy.fixture.SelfSignedCertificate;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
@@ -88,19 +83,7 @@ class WebhookDeliveryRunTest {
   }
 
   private static void refer(InstallationFixture own, int number) {
-    done(
-        own.at(NOW.plusSeconds(number))
-            .cases()
-            .refer(
-                WHO,
-                new ReferralCommand.Refer(
-                    "rapid-review",
-                    "county-council",
-                    Map.of("panel-notified", new Value.YesNo(true)),
-                    Map.of(
-                        "national-reference", new Value.Text("N-1"),
-                        "initial-assessment", new Value.Text("A fall."))),
-                CommandOptions.now()));
+    own.actingAt(NOW.plusSeconds(number)).refer(WHO, kentReferral("Child " + number));
   }
 
   @Test
@@ -109,15 +92,7 @@ class WebhookDeliveryRunTest {
     try (FakeWebhookReceiver server = FakeWebhookReceiver.start();
         InstallationFixture own = InstallationFixture.create()) {
       server.respondWith(503);
-      PartnershipProvisioner provisioner =
-          new PartnershipProvisioner(
-              own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
-      provisioner.open(KENT);
-      provisioner.appoint(
-          KENT,
-          List.of(
-              InitialAppointment.ofPost(
-                  HANNAH, "Hannah Frost", "county-council", "partnership-manager")));
+      own.provisionKent(NOW, "Hannah Frost");
       WebhookCommand.TellProgram tell =
           new WebhookCommand.TellProgram(server.url().toString(), Set.of("case-referred"));
       assertInstanceOf(
@@ -141,16 +116,7 @@ class WebhookDeliveryRunTest {
               .orElseThrow()
               .secret();
       Instant later = NOW.plus(Duration.ofHours(20));
-      ExecutorService nodes = Executors.newFixedThreadPool(2);
-      Callable<Boolean> node =
-          () -> {
-            runJob(own, later, ALLOWING);
-            return true;
-          };
-      for (Future<Boolean> future : nodes.invokeAll(List.of(node, node))) {
-        assertTrue(future.get());
-      }
-      nodes.shutdown();
+      Concurrently.runTwice(() -> runJob(own, later, ALLOWING));
       runJob(own, later.plusSeconds(60), ALLOWING);
       List<FakeWebhookReceiver.ReceivedRequest> all =
           server.received().subList(1, server.received().size());
@@ -263,7 +229,7 @@ class WebhookDeliveryRunTest {
 
   @Test
   void trusts_only_a_certificate_for_the_exact_host() throws Exception {
-    SSLContext certified = FakeWebhookReceiver.certified("localhost");
+    SSLContext certified = SelfSignedCertificate.forHost("localhost");
     try (FakeWebhookReceiver server = FakeWebhookReceiver.encrypted(certified)) {
       WebhookHttpClient trusting =
           new WebhookHttpClient(ALLOWING, certified, Duration.ofMinutes(1));

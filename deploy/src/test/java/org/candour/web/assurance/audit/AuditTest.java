@@ -1,8 +1,17 @@
 package org.candour.web.assurance.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
-import static org.candour.deploy.publication.PublishingCase.refusal;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.doStep;
+import static org.candour.deploy.fixture.Commands.doStepFor;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Commands.requestReturns;
+import static org.candour.deploy.fixture.Values.choice;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.user;
+import static org.candour.deploy.fixture.Values.words;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
@@ -10,14 +19,11 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
@@ -31,32 +37,22 @@ import org.candour.application.common.command.AuditCommand.Asked;
 import org.candour.application.common.command.AuditCommand.Given;
 import org.candour.application.common.command.AuditCommand.RecordAuditSubject;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.PersonCommand;
-import org.candour.application.common.command.ProgressCommand;
-import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportChoices;
-import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.reviews.documents.DocumentTemplate;
 import org.candour.deploy.RenderedPages;
-import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.demo.DemoPeopleFixture;
+import org.candour.deploy.demo.DemoFixture;
 import org.candour.document.read.table.TableReader;
 import org.candour.document.read.table.UnreadableTableException;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AuditEvent;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.ReviewDocument;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -70,7 +66,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -80,11 +76,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Audits, in the demo partnerships")
 class AuditTest {
   private static final LocalDate TODAY = LocalDate.of(2026, 6, 10);
-  private static final AtomicLong MILLIS = new AtomicLong();
-  private static final InstantSource CLOCK =
-      () -> Instant.parse("2026-06-10T09:00:00Z").plusMillis(MILLIS.getAndIncrement());
-  private static final CommandOptions NOW = CommandOptions.now();
-  private static final String REVIEW = "review-1";
+
   private static final String FIRST = "subject-1";
   private static final TenantUser UNIT = user("dudley", "angela-dunn");
   private static final TenantUser LEAD = user("dudley", "malik-rowe");
@@ -94,29 +86,14 @@ class AuditTest {
   private static final TenantUser MK_UNIT = user("mk-together", "grace-adeyemi");
   private static final TenantUser ACADEMY = user("mk-together", "nina-calloway");
 
-  private static InstallationFixture installation;
-  private static Casework casework;
+  @AutoClose
+  private static final DemoFixture demo = DemoFixture.withPeople("dudley", "mk-together");
+
+  private static final Casework casework = demo.casework;
 
   @BeforeAll
-  static void start() throws Exception {
-    installation = InstallationFixture.create();
-    casework =
-        new Casework(
-            installation.store(), new ReferenceDataCache(InstallationFixture.TEXTS), CLOCK);
-    DemoPeopleFixture.copyInto(installation, "dudley", "mk-together");
-    done(
-        casework
-            .people()
-            .execute(
-                UNIT,
-                new PersonCommand.NamePerson(
-                    LEAD.person(), "Malik Rowe", Optional.of("malik@example.org")),
-                NOW));
-  }
-
-  @AfterAll
-  static void stop() {
-    installation.close();
+  static void start() {
+    demo.setEmail(UNIT, LEAD.person(), "Malik Rowe", "malik@example.org");
   }
 
   @Test
@@ -169,48 +146,17 @@ class AuditTest {
   @Test
   void needs_a_subject_and_takes_each_only_once() {
     String audit = open(0);
-    assertThat(
-            refusal(
-                casework
-                    .returnRequests()
-                    .execute(UNIT, audit, request("returns", Set.of("icb")), NOW)))
-        .contains("at least one subject");
-    done(
-        execute(
-            LEAD,
-            audit,
-            new RecordAuditSubject(
-                Optional.empty(), "Sam O'Neil", Optional.of(TODAY.minusYears(9)), "")));
+    assertRefused(
+        casework
+            .returnRequests()
+            .execute(UNIT, audit, requestReturns("returns", Set.of("icb")), NOW),
+        "at least one subject");
+    done(execute(LEAD, audit, subject("Sam O'Neil", TODAY.minusYears(9))));
 
-    assertThat(
-            refusal(
-                execute(
-                    LEAD,
-                    audit,
-                    new RecordAuditSubject(
-                        Optional.empty(), " sam  o’neil", Optional.empty(), ""))))
-        .contains("already in the audit");
-    assertThat(
-            refusal(
-                execute(
-                    LEAD,
-                    audit,
-                    new RecordAuditSubject(
-                        Optional.empty(), "Al", Optional.of(TODAY.plusDays(1)), ""))))
-        .contains("future");
-    assertThat(
-            refusal(
-                execute(
-                    GROUP_MEMBER,
-                    audit,
-                    new RecordAuditSubject(Optional.empty(), "Al", Optional.empty(), ""))))
-        .contains("Only the audit lead");
-    done(
-        execute(
-            LEAD,
-            audit,
-            new RecordAuditSubject(
-                Optional.empty(), "Sam O'Neil", Optional.of(TODAY.minusYears(4)), "")));
+    assertRefused(execute(LEAD, audit, subject(" sam  o’neil")), "already in the audit");
+    assertRefused(execute(LEAD, audit, subject("Al", TODAY.plusDays(1))), "future");
+    assertRefused(execute(GROUP_MEMBER, audit, subject("Al")), "Only the audit lead");
+    done(execute(LEAD, audit, subject("Sam O'Neil", TODAY.minusYears(4))));
     AuditView view = view(LEAD, audit);
     assertThat(
             render(
@@ -259,46 +205,38 @@ class AuditTest {
         .isEqualTo("Was the father seen?");
     send(UNIT, audit, "returns", Set.of("education", "icb"));
     assertThat(view(SCHOOLS, audit).audit().questions()).isEqualTo(copied);
-    assertThat(refusal(execute(UNIT, audit, new AuditCommand.CopyAuditQuestions(earlier))))
-        .contains("has been sent");
+    assertRefused(
+        execute(UNIT, audit, new AuditCommand.CopyAuditQuestions(earlier)), "has been sent");
   }
 
   @Test
   void always_asks_for_evidence_of_impact() {
-    assertThat(
-            refusal(
-                execute(
-                    LEAD,
-                    open(1),
-                    new AuditCommand.SetAuditQuestions(
-                        List.of(
-                            new Asked(Optional.empty(), "What happened?", AuditQuestion.Kind.OPEN)),
-                        List.of()))))
-        .contains("Every audit must ask", "improved outcomes");
+    assertRefused(
+        execute(
+            LEAD,
+            open(1),
+            new AuditCommand.SetAuditQuestions(
+                List.of(new Asked(Optional.empty(), "What happened?", AuditQuestion.Kind.OPEN)),
+                List.of())),
+        "Every audit must ask",
+        "improved outcomes");
   }
 
   @Test
   void refuses_blank_bare_and_evasive_answers_but_takes_no_information() {
     String audit = sentToSchoolsAndPolice();
 
+    assertRefused(
+        execute(SCHOOLS, audit, new AnswerAudit("education", FIRST, List.of(), false, true)),
+        "Question 1 has no answer",
+        "Question 7 has no answer");
+    assertRefused(answerForSchools(SCHOOLS, audit, "voice", "Yes."), "more than a yes or no");
+    assertRefused(
+        answerForSchools(SCHOOLS, audit, "voice", "Not known"), "No information available");
+    assertRefused(answerForSchools(SCHOOLS, audit, "contacts", "a few"), "needs a number");
+    assertRefused(answerForSchools(SCHOOLS, audit, "overall", "Fine"), "one of the grades");
     assertThat(
-            refusal(
-                execute(
-                    SCHOOLS, audit, new AnswerAudit("education", FIRST, List.of(), false, true))))
-        .contains("Question 1 has no answer", "Question 7 has no answer");
-    assertThat(refusal(execute(SCHOOLS, audit, answers("education", FIRST, "voice", "Yes."))))
-        .contains("more than a yes or no");
-    assertThat(refusal(execute(SCHOOLS, audit, answers("education", FIRST, "voice", "Not known"))))
-        .contains("No information available");
-    assertThat(refusal(execute(SCHOOLS, audit, answers("education", FIRST, "contacts", "a few"))))
-        .contains("needs a number");
-    assertThat(refusal(execute(SCHOOLS, audit, answers("education", FIRST, "overall", "Fine"))))
-        .contains("one of the grades");
-    assertThat(
-            done(execute(
-                    SCHOOLS,
-                    audit,
-                    answers("education", FIRST, "voice", "no information available")))
+            done(answerForSchools(SCHOOLS, audit, "voice", "no information available"))
                 .audit()
                 .form("education", FIRST)
                 .orElseThrow()
@@ -320,7 +258,7 @@ class AuditTest {
                 false,
                 false)));
 
-    AuditFormView form = casework.audits().form(SCHOOLS, audit, "education", FIRST).orElseThrow();
+    AuditFormView form = formOf(SCHOOLS, audit, "education", FIRST);
     Document page =
         render(
             "form",
@@ -331,13 +269,7 @@ class AuditTest {
     assertThat(page.selectFirst("#answer-voice").previousElementSibling().text())
         .contains("seen and heard");
     assertThat(page.title()).doesNotContain("Child 1");
-    assertThat(
-            casework
-                .audits()
-                .form(UNIT, audit, "education", FIRST)
-                .orElseThrow()
-                .answers()
-                .toString())
+    assertThat(formOf(UNIT, audit, "education", FIRST).answers().toString())
         .doesNotContain("Seen alone");
     assertThat(render("request", form.of(), AuditPage.of(form.of(), "")).text())
         .contains("Subject 1: Child 1");
@@ -346,7 +278,7 @@ class AuditTest {
   @Test
   void an_agency_reads_no_other_answers_before_its_own_and_a_group_reads_no_names() {
     String audit = sentToSchoolsAndPolice();
-    done(execute(SCHOOLS, audit, answers("education", FIRST, "voice", "Seen alone twice.")));
+    done(answerForSchools(SCHOOLS, audit, "voice", "Seen alone twice."));
 
     assertThat(casework.audits().form(POLICE, audit, "education", FIRST)).isEmpty();
     assertThat(view(POLICE, audit).caseView().history().toString())
@@ -355,12 +287,9 @@ class AuditTest {
     assertThat(view(GROUP_MEMBER, audit).caseView().history().toString())
         .contains("Seen alone")
         .doesNotContain("Child 1");
-    assertThat(execute(POLICE, audit, answers("education", FIRST, "voice", "Never seen.")))
+    assertThat(answerForSchools(POLICE, audit, "voice", "Never seen."))
         .isInstanceOf(Outcome.NotFound.class);
-    assertThat(
-            refusal(
-                execute(GROUP_MEMBER, audit, answers("education", FIRST, "voice", "Never seen."))))
-        .contains("your own agency");
+    assertRefused(answerForSchools(GROUP_MEMBER, audit, "voice", "Never seen."), "your own agency");
   }
 
   @Test
@@ -376,16 +305,14 @@ class AuditTest {
     long concern = raised.audit().concerns().get(0).sequence();
 
     List<OutboxRow> mail =
-        installation
-            .store()
-            .inIdempotentTransaction(
-                tx ->
-                    tx.repository(OutboxRepository.class)
-                        .about(
-                            UNIT.partnership(),
-                            "yours",
-                            raised.caseView().id(),
-                            "audit-concern#" + concern));
+        demo.store.inIdempotentTransaction(
+            tx ->
+                tx.repository(OutboxRepository.class)
+                    .about(
+                        UNIT.partnership(),
+                        "yours",
+                        raised.caseView().id(),
+                        "audit-concern#" + concern));
     assertThat(mail).extracting(OutboxRow::person).containsExactly(LEAD.person());
     assertThat(mail.get(0).mail()).as("its own email, outside any batch").isNotEmpty();
     AuditView view = view(LEAD, audit);
@@ -395,29 +322,25 @@ class AuditTest {
     assertThat(render("concerns", view, AuditConcernsPage.of(view, FormView.empty())).text())
         .contains("Not seen for a month.", "What was done");
     assertThat(view(GROUP_MEMBER, audit).audit().concerns()).isEmpty();
-    assertThat(refusal(execute(SCHOOLS, audit, answers("education", FIRST, "overall", "Good"))))
-        .contains("shared with");
-    assertThat(
-            refusal(
-                execute(
-                    SCHOOLS,
-                    audit,
-                    new AuditCommand.UpdateAuditConcern(
-                        concern, "Duty team", Optional.empty(), ""))))
-        .contains("date");
-    assertThat(
-            refusal(
-                execute(
-                    SCHOOLS,
-                    audit,
-                    new AuditCommand.UpdateAuditConcern(concern, "", Optional.empty(), "Fine."))))
-        .contains("Only the audit lead");
+    assertRefused(answerForSchools(SCHOOLS, audit, "overall", "Good"), "shared with");
+    assertRefused(
+        execute(
+            SCHOOLS,
+            audit,
+            new AuditCommand.UpdateAuditConcern(concern, "Duty team", Optional.empty(), "")),
+        "date");
+    assertRefused(
+        execute(
+            SCHOOLS,
+            audit,
+            new AuditCommand.UpdateAuditConcern(concern, "", Optional.empty(), "Fine.")),
+        "Only the audit lead");
     done(
         execute(
             SCHOOLS,
             audit,
             new AuditCommand.UpdateAuditConcern(concern, "Duty team", Optional.of(TODAY), "")));
-    done(execute(SCHOOLS, audit, answers("education", FIRST, "overall", "Good")));
+    done(answerForSchools(SCHOOLS, audit, "overall", "Good"));
     assertThat(
             done(execute(
                     LEAD,
@@ -434,64 +357,39 @@ class AuditTest {
   @Test
   void only_an_older_client_can_complete_a_return_without_its_forms() {
     String audit = sentToSchoolsAndPolice();
-    CaseCommand tick =
-        new ProgressCommand.DoStep(
-            REVIEW, "returns", Optional.of("education"), Optional.empty(), Map.of());
+    CaseCommand tick = doStepFor("education", "returns", Map.of());
 
-    assertThat(refusal(casework.cases().execute(SCHOOLS, audit, tick, NOW)))
-        .contains("answering the audit’s questions");
-    assertThat(
-            done(casework.cases().execute(SCHOOLS, audit, tick, NOW.with(Strictness.LENIENT)))
-                .history()
-                .toString())
+    assertRefused(demo.attempt(SCHOOLS, audit, tick), "answering the audit’s questions");
+    assertThat(demo.onCase(SCHOOLS, audit, tick, NOW.with(Strictness.LENIENT)).history().toString())
         .contains("Recorded without answers");
   }
 
   @Test
   void a_subjects_name_is_queried_in_an_answer_and_refused_in_a_step() {
     String audit = open(0);
-    done(
-        execute(
-            LEAD,
-            audit,
-            new RecordAuditSubject(Optional.empty(), "Tilly Zebrowski", Optional.empty(), "")));
+    done(execute(LEAD, audit, subject("Tilly Zebrowski")));
     send(UNIT, audit, "returns", Set.of("education", "icb"));
-    assertThat(
-            refusal(
-                execute(
-                    SCHOOLS, audit, answers("education", FIRST, "impact", "Tilly now attends."))))
-        .contains("“Tilly”");
-    assertThat(
-            refusal(
-                casework
-                    .cases()
-                    .execute(
-                        UNIT,
-                        audit,
-                        new ProgressCommand.DoStep(
-                            REVIEW,
-                            "audit-report",
-                            Optional.empty(),
-                            Optional.empty(),
-                            Map.of(
-                                "main-findings",
-                                new Value.Text("Neglect was seen late."),
-                                "event-conclusions",
-                                new Value.Text("Tilly Zebrowski was missed."))),
-                        new CommandOptions(
-                                EntryBasis.REPORT,
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty())
-                            .with(Strictness.LENIENT))))
-        .contains("“Tilly Zebrowski”");
+    assertRefused(answerForSchools(SCHOOLS, audit, "impact", "Tilly now attends."), "“Tilly”");
+    assertRefused(
+        casework
+            .cases()
+            .execute(
+                UNIT,
+                audit,
+                doStep(
+                    "audit-report",
+                    Map.of(
+                        "main-findings",
+                        words("Neglect was seen late."),
+                        "event-conclusions",
+                        words("Tilly Zebrowski was missed."))),
+                NOW.reportedAt(new OnDate(TODAY)).with(Strictness.LENIENT)),
+        "“Tilly Zebrowski”");
     NoteCommand.AddCaseNote note = new NoteCommand.AddCaseNote("Tilly Zebrowski moved school.");
-    assertThat(refusal(casework.sharedNotes().add(UNIT, audit, note, CommandOptions.now())))
-        .contains("“Tilly Zebrowski”");
+    assertRefused(casework.sharedNotes().add(UNIT, audit, note, NOW), "“Tilly Zebrowski”");
     assertThat(view(GROUP_MEMBER, audit).caseView().history().toString()).doesNotContain("Tilly");
 
-    AuditFormView form = casework.audits().form(SCHOOLS, audit, "education", FIRST).orElseThrow();
+    AuditFormView form = formOf(SCHOOLS, audit, "education", FIRST);
     MultivaluedMap<String, String> typed = new MultivaluedHashMap<>();
     typed.putSingle("answer-impact", "Tilly now attends.");
     Document page =
@@ -522,7 +420,7 @@ class AuditTest {
   void every_template_of_a_matters_documents_can_be_downloaded() {
     for (TenantUser unit : List.of(UNIT, MK_UNIT)) {
       assertThat(
-              casework.partnerships().caller(unit).orElseThrow().framework().matterTypes().stream()
+              demo.caller(unit).framework().matterTypes().stream()
                   .flatMap(
                       type ->
                           ReviewDocument.of(type).stream()
@@ -553,12 +451,7 @@ class AuditTest {
         execute(
             SCHOOLS,
             audit,
-            new AnswerAudit(
-                "education",
-                FIRST,
-                List.of(given("overall", "Good", "Prompt <action>.")),
-                true,
-                true)));
+            evidenced("education", FIRST, given("overall", "Good", "Prompt <action>."))));
     AuditReport report = casework.auditReports().view(UNIT, audit).orElseThrow();
     AuditReportPage page = AuditReportPage.of(report, "analysis");
 
@@ -569,6 +462,8 @@ class AuditTest {
     Document editor = render("editor", report.view(), page);
     assertThat(editor.select(".cd-editor__sources").text()).contains("Prompt <action>.");
     assertThat(editor.select(".cd-editor__outline").text()).contains("Add at least one finding");
+    assertThat(editor.text()).contains("Add a finding", "It does not record a finding");
+    assertThat(page.editor().destinations().get("add-finding")).contains("form=report-finding");
   }
 
   @Test
@@ -583,16 +478,7 @@ class AuditTest {
         .hasSize(2)
         .allMatch(Value.Personal.class::isInstance);
 
-    done(
-        casework
-            .cases()
-            .execute(
-                UNIT,
-                audit,
-                new ErasureCommand.Erase(
-                    List.of(new ErasureCommand.Erase.Answer(added.sequence(), AuditFields.NAME)),
-                    "Asked to."),
-                NOW));
+    demo.onCase(UNIT, audit, erasure(added.sequence(), AuditFields.NAME));
 
     assertThat(view(SCHOOLS, audit).audit().subjects())
         .extracting(AuditSubject::name)
@@ -602,29 +488,23 @@ class AuditTest {
   @Test
   void a_self_assessment_keeps_both_grades_and_carries_the_answers_forward() {
     String first = selfAssessment(Set.of("org-1", "org-2"));
-    assertThat(
-            refusal(
-                execute(
-                    ACADEMY, first, answers("org-1", AuditSubject.SELF, "training", "Fully met"))))
-        .contains("needs the evidence");
+    assertRefused(
+        execute(ACADEMY, first, answers("org-1", AuditSubject.SELF, "training", "Fully met")),
+        "needs the evidence");
     done(
         execute(
             ACADEMY,
             first,
-            new AnswerAudit(
+            evidenced(
                 "org-1",
                 AuditSubject.SELF,
-                List.of(given("training", "Fully met", "Everyone is trained.")),
-                true,
-                true)));
-    assertThat(
-            refusal(
-                execute(
-                    MK_UNIT,
-                    first,
-                    new AuditCommand.ModerateAudit(
-                        "org-1", List.of(given("training", "Partly met", ""))))))
-        .contains("reason");
+                given("training", "Fully met", "Everyone is trained."))));
+    assertRefused(
+        execute(
+            MK_UNIT,
+            first,
+            new AuditCommand.ModerateAudit("org-1", List.of(given("training", "Partly met", "")))),
+        "reason");
 
     AuditView moderated =
         done(
@@ -637,8 +517,7 @@ class AuditTest {
     assertThat(
             render("audit", moderated, AuditPage.of(moderated, "")).select(".cd-audit-grid").text())
         .contains("Fully met", "Moderated: Partly met");
-    AuditFormView toModerate =
-        casework.audits().form(MK_UNIT, first, "org-1", AuditSubject.SELF).orElseThrow();
+    AuditFormView toModerate = formOf(MK_UNIT, first, "org-1", AuditSubject.SELF);
     assertThat(
             render(
                     "moderation",
@@ -649,16 +528,12 @@ class AuditTest {
                 .select("input[checked]")
                 .val())
         .isEqualTo("Partly met");
-    assertThat(
-            refusal(
-                execute(
-                    ACADEMY,
-                    first,
-                    new AnswerAudit("org-1", AuditSubject.SELF, List.of(), false, true))))
-        .contains("moderated");
+    assertRefused(
+        execute(
+            ACADEMY, first, new AnswerAudit("org-1", AuditSubject.SELF, List.of(), false, true)),
+        "moderated");
     String second = selfAssessment(Set.of("org-1", "org-2"));
-    AuditFormView next =
-        casework.audits().form(ACADEMY, second, "org-1", AuditSubject.SELF).orElseThrow();
+    AuditFormView next = formOf(ACADEMY, second, "org-1", AuditSubject.SELF);
     assertThat(next.answers().get("training"))
         .isEqualTo(new AuditAnswer("Fully met", "Everyone is trained.", ""));
     assertThat(
@@ -670,10 +545,7 @@ class AuditTest {
                 .text())
         .contains("Last time: Fully met. Moderated: Partly met.");
     assertThat(
-            casework
-                .audits()
-                .form(user("mk-together", "sunil-mehra"), second, "org-2", AuditSubject.SELF)
-                .orElseThrow()
+            formOf(user("mk-together", "sunil-mehra"), second, "org-2", AuditSubject.SELF)
                 .lastTime())
         .isEmpty();
     assertThat(view(MK_UNIT, second).audit().form("org-1", AuditSubject.SELF))
@@ -720,33 +592,24 @@ class AuditTest {
   }
 
   private static String open(int subjects) {
-    Value text = new Value.Text("Invented.");
+    Value text = words("Invented.");
     String audit =
-        done(casework
-                .matters()
-                .open(
-                    LEAD,
-                    "multi-agency-audit",
-                    Map.of(
-                        "title",
-                        text,
-                        "audit-of",
-                        new Value.Choice("child"),
-                        "scope",
-                        text,
-                        "timescale",
-                        text,
-                        "deadline",
-                        deadline()),
-                    NOW))
-            .reference();
+        demo.openMatter(
+            LEAD,
+            "multi-agency-audit",
+            Map.of(
+                "title",
+                text,
+                "audit-of",
+                choice("child"),
+                "scope",
+                text,
+                "timescale",
+                text,
+                "deadline",
+                deadline()));
     for (int number = 1; number <= subjects; number++) {
-      done(
-          execute(
-              LEAD,
-              audit,
-              new RecordAuditSubject(
-                  Optional.empty(), "Child " + number, Optional.of(TODAY.minusYears(9)), "")));
+      done(execute(LEAD, audit, subject("Child " + number, TODAY.minusYears(9))));
     }
     return audit;
   }
@@ -759,45 +622,26 @@ class AuditTest {
 
   private static String selfAssessment(Set<String> organisations) {
     String audit =
-        done(casework
-                .matters()
-                .open(
-                    MK_UNIT,
-                    "section-11-audit",
-                    Map.of("title", new Value.Text("Invented"), "assessments-due", deadline()),
-                    NOW))
-            .reference();
+        demo.openMatter(
+            MK_UNIT,
+            "section-11-audit",
+            Map.of("title", words("Invented"), "assessments-due", deadline()));
     send(MK_UNIT, audit, "self-assessments", organisations);
     return audit;
   }
 
   private static Value deadline() {
-    return new Value.Moment(new OnDate(TODAY.plusDays(20)));
+    return date(TODAY.plusDays(20));
   }
 
   private static void send(TenantUser by, String audit, String step, Set<String> agencies) {
-    done(casework.returnRequests().execute(by, audit, request(step, agencies), NOW));
-  }
-
-  private static ReturnRequestCommand request(String step, Set<String> agencies) {
-    return new ReturnRequestCommand.RequestReturns(
-        REVIEW,
-        step,
-        agencies,
-        List.of(),
-        Map.of(),
-        Map.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Map.of(),
-        Map.of(),
-        true);
+    done(casework.returnRequests().execute(by, audit, requestReturns(step, agencies), NOW));
   }
 
   /** Sends a form with one answer, and no information on the other questions. */
   private static AuditCommand answers(
       String agency, String subject, String question, String answer) {
-    return new AnswerAudit(agency, subject, List.of(given(question, answer, "")), true, true);
+    return evidenced(agency, subject, given(question, answer, ""));
   }
 
   private static Given given(String question, String answer, String evidence) {
@@ -810,18 +654,6 @@ class AuditTest {
 
   private static AuditView view(TenantUser reader, String audit) {
     return casework.audits().view(reader, audit).orElseThrow();
-  }
-
-  @Test
-  void the_report_offers_to_add_a_finding_and_says_that_its_text_is_not_one() {
-    String audit = open(1);
-    send(UNIT, audit, "returns", Set.of("education"));
-    AuditReport report = casework.auditReports().view(UNIT, audit).orElseThrow();
-    AuditReportPage page = AuditReportPage.of(report, "analysis");
-
-    assertThat(render("editor", report.view(), page).text())
-        .contains("Add a finding", "It does not record a finding");
-    assertThat(page.editor().destinations().get("add-finding")).contains("form=report-finding");
   }
 
   private static FormView filled(FormData data) {
@@ -838,7 +670,25 @@ class AuditTest {
             "audit/" + template + ".vm", CaseHeader.subpage(view.caseView(), "Audit"), page, form));
   }
 
-  private static TenantUser user(String partnership, String person) {
-    return new TenantUser(new PartnershipId(partnership), new PersonId(person));
+  private static AuditCommand subject(String name) {
+    return new RecordAuditSubject(Optional.empty(), name, Optional.empty(), "");
+  }
+
+  private static AuditCommand subject(String name, LocalDate born) {
+    return new RecordAuditSubject(Optional.empty(), name, Optional.of(born), "");
+  }
+
+  private static Outcome<AuditView> answerForSchools(
+      TenantUser by, String audit, String question, String answer) {
+    return execute(by, audit, answers("education", FIRST, question, answer));
+  }
+
+  private static AuditCommand evidenced(String agency, String subject, Given answer) {
+    return new AnswerAudit(agency, subject, List.of(answer), true, true);
+  }
+
+  private static AuditFormView formOf(
+      TenantUser reader, String audit, String agency, String subject) {
+    return casework.audits().form(reader, audit, agency, subject).orElseThrow();
   }
 }

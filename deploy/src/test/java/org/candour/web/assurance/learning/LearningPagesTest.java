@@ -2,9 +2,9 @@ package org.candour.web.assurance.learning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.RenderedPages.TEMPLATES;
-import static org.candour.deploy.demo.LearningFixture.REVIEW;
-import static org.candour.deploy.demo.LearningFixture.user;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.recordFinding;
+import static org.candour.deploy.fixture.Values.user;
 
 import java.util.List;
 import java.util.Map;
@@ -13,9 +13,7 @@ import org.candour.application.Casework;
 import org.candour.application.assurance.learning.CaseLearning;
 import org.candour.application.assurance.learning.LearningLibrary;
 import org.candour.application.assurance.learning.SharedLearning;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.LearningCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.deploy.RenderedPages;
@@ -24,7 +22,7 @@ import org.candour.domain.journal.LearningEvent;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -37,26 +35,19 @@ class LearningPagesTest {
   private static final TenantUser MANAGER = user("dudley", "angela-dunn");
   private static final TenantUser SCHOOL = user("dudley", "peter-lowe");
 
-  private static LearningFixture fixture;
-  private static Casework casework;
+  @AutoClose private static final LearningFixture fixture = new LearningFixture();
+  private static final Casework casework = fixture.casework;
   private static String review;
   private static String course;
   private static boolean schoolBeganWithLearning;
 
   @BeforeAll
   static void start() throws Exception {
-    fixture = new LearningFixture();
-    casework = fixture.casework;
     fixture.openWithCases(MANAGER);
     schoolBeganWithLearning = casework.learning().hasAny(SCHOOL);
     review = fixture.caseOf(MANAGER, "Kenneth Bolam");
     assertThat(fixture.demoLearning(MANAGER)).isEmpty();
     course = "COURSE-2026-0001";
-  }
-
-  @AfterAll
-  static void stop() {
-    fixture.close();
   }
 
   private static String render(String template, Caller caller, Object view) {
@@ -100,12 +91,9 @@ class LearningPagesTest {
 
   @Test
   void identical_earlier_findings_are_shown_once() {
-    LearningCommand finding =
-        new LearningCommand.RecordFinding(
-            REVIEW, "Zebras roamed.", List.of("discharge"), false, false, false, List.of(), false);
+    LearningCommand finding = recordFinding("Zebras roamed.", false, "discharge");
     for (String reference : List.of(course, course, course)) {
-      assertThat(casework.learning().execute(MANAGER, reference, finding, CommandOptions.now()))
-          .isInstanceOf(Outcome.Done.class);
+      fixture.onLearning(MANAGER, reference, finding);
     }
     LearningRoute form = form(review, FindingForm.NAME, "");
     FormData typed = FormData.empty().with("themes", List.of("discharge"));
@@ -152,10 +140,8 @@ class LearningPagesTest {
       assertThat(show(form, form.initial())).contains(">Change ");
       assertThat(form.flow().ifValid(form.initial(), form.flow()::show).getStatus()).isEqualTo(200);
       CaseLearning.OfReview after =
-          done(casework
-                  .learning()
-                  .execute(
-                      MANAGER, review, form.command().apply(form.initial()), CommandOptions.now()))
+          fixture
+              .onLearning(MANAGER, review, form.command().apply(form.initial()))
               .reviews()
               .get(0);
       assertThat(after.entries().get(0).item()).isEqualTo(before.entries().get(0).item());
@@ -204,15 +190,11 @@ class LearningPagesTest {
     assertThat(show(form(course, CourseForms.SURVEY, "managers"), FormData.empty()))
         .containsPattern("managers[^<]*</h2>");
     String secret =
-        done(casework
-                .learning()
-                .execute(
-                    MANAGER,
-                    course,
-                    form(course, CourseForms.SURVEY, "participants")
-                        .command()
-                        .apply(FormData.empty()),
-                    CommandOptions.now()))
+        fixture
+            .onLearning(
+                MANAGER,
+                course,
+                form(course, CourseForms.SURVEY, "participants").command().apply(FormData.empty()))
             .links()
             .get(0)
             .secret()

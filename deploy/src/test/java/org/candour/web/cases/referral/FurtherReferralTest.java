@@ -3,7 +3,14 @@ package org.candour.web.cases.referral;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.candour.deploy.RenderedPages.html;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.withdrawEntry;
+import static org.candour.deploy.fixture.Values.choice;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.referrerAt;
+import static org.candour.deploy.fixture.Values.textFile;
+import static org.candour.deploy.fixture.Values.words;
 
 import jakarta.ws.rs.core.Response;
 import java.nio.file.Files;
@@ -15,28 +22,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.SentReferral;
-import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.CorrectionCommand;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicReferralCommand.AddReferral;
 import org.candour.application.common.command.ReferralCommand;
-import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.identifiers.AnswerMeanings;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.records.erasure.ErasureScope;
-import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
@@ -44,8 +44,6 @@ import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.Paper;
-import org.candour.domain.pathway.Referrer;
-import org.candour.domain.time.OnDate;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ReviewStatus;
@@ -62,8 +60,7 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -78,31 +75,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FurtherReferralTest {
   private static final String ACCOUNT = "Do not approach the mother.";
 
-  private static InstallationFixture installation;
+  @AutoClose private static final InstallationFixture installation = InstallationFixture.create();
   private final ReferralDesk desk = new ReferralDesk(installation);
   private final TenantUser mo = desk.user("mo");
   private String reference = "";
 
-  @BeforeAll
-  static void start() throws Exception {
-    installation = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    installation.close();
-  }
-
   @BeforeEach
   void deeRefers() {
     reference =
-        done(desk.casework
-                .cases()
-                .refer(
-                    desk.user("dee"),
-                    referral(
-                        "council", "A fall.", Map.of(), List.of(relative("Mia Alder", "mother"))),
-                    CommandOptions.now()))
+        desk.refer(
+                desk.user("dee"),
+                referral("council", "A fall.", Map.of(), List.of(relative("Mia Alder", "mother"))))
             .reference();
     desk.waitDays(1);
   }
@@ -111,11 +94,11 @@ class FurtherReferralTest {
     return new HashMap<>(
         Map.of(
             "name",
-            new Value.Text(name),
+            words(name),
             "relationship",
-            new Value.Choice(relationship),
+            choice(relationship),
             "address",
-            new Value.Text("4 Quince Lane")));
+            words("4 Quince Lane")));
   }
 
   private static ReferralCommand.Refer referral(
@@ -124,15 +107,11 @@ class FurtherReferralTest {
       Map<String, Value> referrer,
       List<Map<String, Value>> relatives) {
     Map<String, Value> answers = new HashMap<>(referrer);
-    answers.put("what-happened", new Value.Text(account));
+    answers.put("what-happened", words(account));
     return new ReferralCommand.Refer(
         "appraisal",
         agency,
-        Map.of(
-            "child-name",
-            new Value.Text("Nia Alder"),
-            "born",
-            new Value.Moment(new OnDate(LocalDate.of(2019, 6, 10)))),
+        Map.of("child-name", words("Nia Alder"), "born", date(LocalDate.of(2019, 6, 10))),
         answers,
         ReferralCommand.ReferredFamily.of(Map.of(), relatives));
   }
@@ -141,16 +120,9 @@ class FurtherReferralTest {
     Map<String, Value> mother = relative("Mia Alder", "mother");
     mother.put("do-not-contact", new Value.YesNo(unsafe));
     Map<String, Value> partner = relative("Kyle Varga", "partner");
-    partner.put("related-to", new Value.Choice("relative-1"));
-    partner.put("born", new Value.Moment(new OnDate(LocalDate.of(1990, 3, 4))));
-    Map<String, Value> referrer =
-        Map.of(
-            Referrer.NAME,
-            new Value.Text("Jo Penn"),
-            Referrer.EMAIL,
-            new Value.Text(desk.address),
-            Referrer.TELEPHONE,
-            new Value.Text("01632 960 555"));
+    partner.put("related-to", choice("relative-1"));
+    partner.put("born", date(LocalDate.of(1990, 3, 4)));
+    Map<String, Value> referrer = referrerAt(desk.address);
     String sent =
         done(desk.form.send(
                 desk.id,
@@ -166,7 +138,7 @@ class FurtherReferralTest {
   }
 
   private CaseView view(String person) {
-    return desk.casework.cases().view(desk.user(person), reference).orElseThrow();
+    return desk.view(desk.user(person), reference);
   }
 
   private AddReferralForm form(String referral) {
@@ -299,7 +271,7 @@ class FurtherReferralTest {
       Relationship to: subject
       Date of birth: 2021
       Address: 9 Sloe Road"""),
-                CommandOptions.now()));
+                NOW));
 
     assertThat(view("mo").referrals().all().get(1).from()).isEqualTo("Larch House");
     CaseIdentifiers sought = sought(view("mo"));
@@ -374,14 +346,7 @@ class FurtherReferralTest {
     done(desk.execute("mo", form.command(choices(form))));
     add(fromPolice("Nia fell again.", false), true);
 
-    done(
-        desk.casework
-            .erasure()
-            .erase(
-                mo,
-                new ErasureScope.Case(reference),
-                new ErasureCommand.EraseItems(Set.of("subject.subject"), "She asked."),
-                CommandOptions.now()));
+    desk.eraseItems(mo, new ErasureScope.Case(reference), Set.of("subject.subject"));
 
     assertThat(view("mo").referrals().all())
         .hasSize(3)
@@ -439,8 +404,7 @@ reviews:
 """);
     String referral =
         done(desk.send(
-                desk.answers(ACCOUNT).with("policy", "2"),
-                ReferralDesk.file("Notes.txt", "Her notes.")))
+                desk.answers(ACCOUNT).with("policy", "2"), textFile("Notes.txt", "Her notes.")))
             .reference();
     var page = new ReceivedReferralPage(desk.view("mo", referral), List.of(), true);
     assertThat(
@@ -457,19 +421,18 @@ reviews:
         done(desk.execute(
                 "mo",
                 new PublicReferralCommand.AcceptAsLedElsewhere(
-                    referral, "elsewhere", Map.of("area", new Value.Text("Eastshire")))))
+                    referral, "elsewhere", Map.of("area", words("Eastshire")))))
             .caseReference()
             .orElseThrow();
 
-    CaseView view = desk.casework.cases().view(mo, opened).orElseThrow();
+    CaseView view = desk.view(mo, opened);
     assertThat(view.assessment().reviews())
         .extracting(review -> review.type().id())
         .containsExactly("elsewhere");
     assertThat(view.family().subjects()).hasSize(2);
     assertThat(ReferralSummary.of(view.assessment().reviews().get(0), view, "").toString())
         .contains("Eastshire", ACCOUNT);
-    List<FileView> files =
-        desk.attachments.list(mo, new AttachmentTarget.InCase(opened)).orElseThrow().files();
+    List<FileView> files = desk.filesOf(mo, opened);
     assertThat(view.referrals().all()).hasSize(1);
     CaseReferral only = view.referrals().all().get(0);
     var read = CaseReferralController.View.of(view, only, files);
@@ -552,19 +515,14 @@ reviews:
         .allSatisfy(
             own ->
                 assertThat(List.of(own.of("abuse"), own.of("place")))
-                    .containsExactly(new Value.Choice("known"), new Value.Choice("here")));
+                    .containsExactly(choice("known"), choice("here")));
   }
 
   private void withdraw() {
     desk.waitDays(1);
     CaseView view = view("mo");
-    var withdrawal =
-        new CorrectionCommand.Correct(
-            view.referrals().all().get(1).sequence(), "withdrawn", new Value.YesNo(true));
-    done(
-        desk.casework
-            .cases()
-            .execute(mo, reference, withdrawal, CommandOptions.now().withVersionTag(view.tag())));
+    var withdrawal = withdrawEntry(view.referrals().all().get(1).sequence());
+    desk.onCase(mo, reference, withdrawal);
     desk.waitDays(1);
   }
 
@@ -576,8 +534,7 @@ reviews:
             .with("fact-child-name", "Tom Varga")
             .with("fact-born", LocalDate.of(2018, 2, 3))
             .with(ReferralFamilyForm.SUBJECT + "address", "9 Sloe Road");
-    String referral =
-        done(desk.send(answers, ReferralDesk.file("Notes.txt", "His notes."))).reference();
+    String referral = done(desk.send(answers, textFile("Notes.txt", "His notes."))).reference();
     PublicReferralView sent = desk.view("mo", referral);
     FormData same =
         FormData.empty()
@@ -604,11 +561,7 @@ reviews:
     CaseView own = desk.accept(referral);
     assertThat(own.assessment().reviews().get(0).opened().start())
         .isEqualTo(sent.item().row().received());
-    assertThat(
-            desk.attachments
-                .list(mo, new AttachmentTarget.InCase(own.reference()))
-                .orElseThrow()
-                .files())
+    assertThat(desk.filesOf(mo, own.reference()))
         .extracting(FileView::state)
         .containsExactly(sent.sent().orElseThrow().files().get(0).state());
     assertThat(desk.orphans()).isEmpty();
@@ -621,32 +574,13 @@ reviews:
     String referral = fromPolice(ACCOUNT, true);
     done(desk.execute("mo", form(referral).command(choices(form(referral)))));
     desk.waitDays(1);
-    done(
-        desk.casework
-            .cases()
-            .execute(
-                mo,
-                reference,
-                new FamilyCommand.ChangeFamilyMember(
-                    "relative-2", Map.of("name", new Value.Text("Kyle Vargas"))),
-                CommandOptions.now().withVersionTag(view("mo").tag())));
+    desk.onCase(
+        mo,
+        reference,
+        new FamilyCommand.ChangeFamilyMember("relative-2", Map.of("name", words("Kyle Vargas"))));
 
-    done(
-        desk.casework
-            .retention()
-            .execute(
-                mo,
-                new RetainedRecordId.Case(reference),
-                new RetentionCommand.PlaceHold("A claim."),
-                CommandOptions.now()));
-    done(
-        desk.casework
-            .access()
-            .execute(
-                mo,
-                reference,
-                new AccessCommand.DeclareConflict(desk.user("sam").person(), "An uncle."),
-                CommandOptions.now()));
+    desk.placeHold(mo, reference);
+    desk.declareConflict(mo, reference, desk.user("sam").person());
 
     withdraw();
     assertThat(desk.view("mo", referral).item().row().held()).isTrue();

@@ -1,9 +1,13 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.RenderedPages.TEMPLATES;
-import static org.candour.deploy.publication.PublishingCase.done;
-import static org.candour.web.cases.referral.ReferralDesk.file;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Commands.refusal;
+import static org.candour.deploy.fixture.Values.textFile;
+import static org.candour.web.cases.referral.ReferralDesk.html;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,9 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,7 +31,6 @@ import java.util.zip.ZipInputStream;
 import org.candour.api.cases.CaseCommandParser;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.files.ReferralFileStore;
@@ -40,8 +40,6 @@ import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralInbox.Filter;
 import org.candour.application.cases.referral.SentReferral;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand.AcceptReferral;
 import org.candour.application.common.command.PublicReferralCommand.AddReferral;
@@ -60,6 +58,7 @@ import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.fixture.Concurrently;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.Referrer;
@@ -67,10 +66,8 @@ import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.text.FormattedAnswer;
 import org.candour.web.common.Page;
-import org.candour.web.common.PublicFrame;
 import org.candour.web.common.form.FormData;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,24 +78,8 @@ class PublicReferralTest {
 
   private static final String CONTACT =
       "contact Northshire Partnership on 01632 960 100 or unit@example.org";
-  private static InstallationFixture installation;
+  @AutoClose private static final InstallationFixture installation = InstallationFixture.create();
   private final ReferralDesk desk = new ReferralDesk(installation);
-
-  @BeforeAll
-  static void start() throws Exception {
-    installation = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    installation.close();
-  }
-
-  static String html(Response response) {
-    return (String)
-        PublicFrame.render(response, "Northshire", PublicFrame.GENERAL_PRIVACY, TEMPLATES::render)
-            .getEntity();
-  }
 
   /** {@code RouteInvariantTest} follows this command from here. */
   @Test
@@ -124,20 +105,12 @@ class PublicReferralTest {
     return html(desk.flow(data).send(ReferralFileStore.Uploads.of(List.of(files))));
   }
 
-  private static String refusal(Outcome<?> outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<?>) outcome).reasons().toString();
-  }
-
   private static String notes(CaseView view) {
     return SharedNote.in(view).stream().map(SharedNote::text).collect(Collectors.joining());
   }
 
   private List<FileView> files(CaseView view) {
-    return desk.attachments
-        .list(desk.user("mo"), new AttachmentTarget.InCase(view.reference()))
-        .orElseThrow()
-        .files();
+    return desk.filesOf(desk.user("mo"), view.reference());
   }
 
   @Test
@@ -198,10 +171,9 @@ class PublicReferralTest {
     String checkPage = html(desk.flow(second).check());
     CaseView first = desk.accept(desk.sent("A fall."));
     assertThat(html(desk.flow(second).check())).contains("Check your answers").isEqualTo(checkPage);
-    String referral = done(desk.send(second, file("More.txt", "More."))).reference();
+    String referral = done(desk.send(second, textFile("More.txt", "More."))).reference();
 
-    assertThat(refusal(desk.execute("mo", new AddReferral(referral, "X-1"))))
-        .contains("a case that you can open");
+    assertRefused(desk.execute("mo", new AddReferral(referral, "X-1")), "a case that you can open");
     CaseView view = desk.caseOf(desk.execute("mo", new AddReferral(referral, first.reference())));
 
     assertThat(view.assessment().reviews()).hasSize(1);
@@ -226,10 +198,9 @@ class PublicReferralTest {
     assertThat(html(desk.flow(FormData.empty()).journey().show("you", false, "")))
         .contains("call 999", "Northshire Police")
         .doesNotContain("Northshire Council", "Another organisation");
-    assertThat(refusal(desk.send(desk.answers("A scald."))))
-        .contains("must come from Northshire Police");
-    assertThat(refusal(desk.execute("mo", new AcceptReferral(earlier, Optional.empty()))))
-        .contains("must come from");
+    assertRefused(desk.send(desk.answers("A scald.")), "must come from Northshire Police");
+    assertRefused(
+        desk.execute("mo", new AcceptReferral(earlier, Optional.empty())), "must come from");
     done(desk.execute("mo", new AcceptReferral(earlier, Optional.of("police"))));
   }
 
@@ -237,8 +208,7 @@ class PublicReferralTest {
   void is_not_offered_for_a_review_that_only_a_post_holder_may_refer() {
     desk.changePolicy("      facts: [", "      by: director\n      facts: [");
     assertThat(desk.form.form(desk.id).orElseThrow().types()).isEmpty();
-    assertThat(refusal(desk.send(desk.answers("A fall.").with("agency", "council"))))
-        .contains("does not offer");
+    assertRefused(desk.send(desk.answers("A fall.").with("agency", "council")), "does not offer");
   }
 
   @Test
@@ -248,15 +218,16 @@ class PublicReferralTest {
         .contains("in the correct format", "Enter the name of the organisation", "A fall.");
     assertThat(sendPage(answers.with("fact-born", LocalDate.of(2030, 1, 1))))
         .contains("in the future", "A fall.");
-    assertThat(sendPage(answers, file("Good.txt", "Fine."), file("Empty.txt", "")))
+    assertThat(sendPage(answers, textFile("Good.txt", "Fine."), textFile("Empty.txt", "")))
         .contains("is empty", "Check your answers", "A fall.");
     assertThat(
             sendPage(
                 answers,
-                Stream.generate(() -> file("A.txt", "A.")).limit(6).toArray(IncomingFile[]::new)))
+                Stream.generate(() -> textFile("A.txt", "A."))
+                    .limit(6)
+                    .toArray(IncomingFile[]::new)))
         .contains("up to 5 files");
-    assertThat(refusal(desk.send(answers.with(Referrer.EMAIL, "jo at larch"))))
-        .contains("correct format");
+    assertRefused(desk.send(answers.with(Referrer.EMAIL, "jo at larch")), "correct format");
     Response limited =
         desk.flow(answers, Optional.of(Duration.ofSeconds(150))).send(Optional::empty);
     assertThat(limited.getStatus()).isEqualTo(429);
@@ -285,19 +256,13 @@ class PublicReferralTest {
         .filteredOn(outcome -> !(outcome instanceof Outcome.Done))
         .singleElement()
         .satisfies(second -> assertThat(refusal(second)).contains("has already accepted"));
-    assertThat(sendPage(desk.answers("A fall."), file("Notes.txt", "Her notes.")))
+    assertThat(sendPage(desk.answers("A fall."), textFile("Notes.txt", "Her notes.")))
         .contains(references.get(0), "sent more than once");
     assertThat(desk.accept(desk.sent("Another.")).reference()).endsWith("-0002");
   }
 
   private static <T> List<T> together(Callable<T> first, Callable<T> second) throws Exception {
-    ExecutorService threads = Executors.newFixedThreadPool(2);
-    try {
-      List<Future<T>> results = threads.invokeAll(List.of(first, second));
-      return List.of(results.get(0).get(), results.get(1).get());
-    } finally {
-      threads.shutdown();
-    }
+    return Concurrently.call(List.of(first, second));
   }
 
   @Test
@@ -333,7 +298,7 @@ class PublicReferralTest {
   @Test
   @Tag("long")
   void has_limits_on_the_size_of_a_file_and_on_how_many_can_wait() {
-    assertThat(sendPage(desk.answers("A fall."), file("Big.txt", "a".repeat(11 << 20))))
+    assertThat(sendPage(desk.answers("A fall."), textFile("Big.txt", "a".repeat(11 << 20))))
         .contains("is larger than 10");
     IntStream.range(0, 210).forEach(number -> desk.send(desk.answers("Fall " + number)));
     assertThat(desk.count(Filter.WAITING)).isEqualTo(200);
@@ -369,25 +334,16 @@ class PublicReferralTest {
                 desk.user("mo"),
                 new SavePrivacyNotice(
                     "The council", "dpo@example.org", "Public task", "", "", false),
-                CommandOptions.now()));
+                NOW));
 
     assertThat(inboxPage("mo")).contains("anyone can also read").doesNotContain("is not complete");
   }
 
   private String inboxPage(String person) {
     ReferralInbox listed = desk.waiting(person);
-    return TEMPLATES.render(
-        "cases/referral/inbox.vm",
-        Map.of(
-            "page",
-            Page.plain("Referrals"),
-            "csrf",
-            Page.NO_FORM,
-            "view",
-            ReferralInboxPage.of(
-                listed,
-                desk.casework.referralInbox().senders(listed),
-                desk.casework.privacyNotices().find(desk.user(person)).orElseThrow())));
+    var notice = desk.casework.privacyNotices().find(desk.user(person)).orElseThrow();
+    var page = ReferralInboxPage.of(listed, desk.casework.referralInbox().senders(listed), notice);
+    return RenderedPages.render("cases/referral/inbox.vm", Page.plain("Referrals"), page);
   }
 
   @Test
@@ -407,9 +363,10 @@ class PublicReferralTest {
     assertThat(
             desk.decline("mo", "Junk.", first, new ReferralDesk(installation).sent("Elsewhere.")))
         .isInstanceOf(Outcome.NotFound.class);
-    assertThat(refusal(desk.decline("mo", "Junk."))).contains("Select the referrals");
-    assertThat(refusal(desk.decline("sam", "Junk.", first, accepted)))
-        .contains("Mo has already accepted referral " + accepted);
+    assertRefused(desk.decline("mo", "Junk."), "Select the referrals");
+    assertRefused(
+        desk.decline("sam", "Junk.", first, accepted),
+        "Mo has already accepted referral " + accepted);
     assertThat(desk.count(Filter.WAITING)).isEqualTo(2);
 
     assertThat(done(desk.decline("mo", "Junk.", first, second, first)).items().rows()).isEmpty();
@@ -425,7 +382,7 @@ class PublicReferralTest {
   @Test
   void has_its_files_searched_and_bundled_for_subject_access() throws IOException {
     String referral =
-        done(desk.send(desk.answers("A fall."), file("Notes.txt", "Una Birch saw it.")))
+        done(desk.send(desk.answers("A fall."), textFile("Notes.txt", "Una Birch saw it.")))
             .reference();
     desk.maintenance.run("node", Duration.ofMinutes(1));
 
@@ -494,10 +451,9 @@ class PublicReferralTest {
     assertThat(desk.view("eve", referral).sent()).isEmpty();
     assertThat(desk.execute("eve", new DeclineReferral(referral, "No.")))
         .isInstanceOf(Outcome.NotFound.class);
-    assertThat(desk.casework.referralInbox().turn(desk.user("dee"), false, CommandOptions.now()))
+    assertThat(desk.casework.referralInbox().turn(desk.user("dee"), false, NOW))
         .isInstanceOf(Outcome.NotFound.class);
-    assertThat(refusal(desk.execute("mo", new DeclineReferral(referral, " "))))
-        .contains("Enter the reason");
+    assertRefused(desk.execute("mo", new DeclineReferral(referral, " ")), "Enter the reason");
 
     done(desk.execute("mo", new DeclineReferral(referral, "Another area.")));
 
@@ -517,7 +473,7 @@ class PublicReferralTest {
   void that_was_declined_is_found_held_and_erased() {
     String referral = desk.sent("A fall.");
     EraseReferral erase = new EraseReferral(referral, "Its period has ended.");
-    assertThat(refusal(desk.execute("mo", erase))).contains("Accept or decline");
+    assertRefused(desk.execute("mo", erase), "Accept or decline");
     FileView file =
         done(desk.execute("mo", new DeclineReferral(referral, "Another area."))).files().get(0);
     assertThat(recordsAbout("Oli Alder")).containsExactly("referral:" + referral);
@@ -531,7 +487,7 @@ class PublicReferralTest {
 
     done(desk.execute("mo", new HoldReferral(referral, true, "An inquest.")));
     assertThat(desk.count(Filter.DUE)).isZero();
-    assertThat(refusal(desk.execute("mo", erase))).contains("legal hold");
+    assertRefused(desk.execute("mo", erase), "legal hold");
     done(desk.execute("mo", new HoldReferral(referral, false, "It has ended.")));
     assertThat(done(desk.execute("mo", erase)).reason()).isEmpty();
 
@@ -539,8 +495,7 @@ class PublicReferralTest {
     assertThat(desk.attachments.openChecked(desk.user("mo"), file)).isEmpty();
     assertThat(desk.orphans()).extracting(FileRow::id).containsExactly(file.id());
     assertThat(desk.count(Filter.DECLINED)).isOne();
-    PeopleHistory history =
-        desk.casework.auditTrail().ofPartnership(desk.user("eve")).orElseThrow();
+    PeopleHistory history = desk.auditTrail(desk.user("eve"));
     assertThat(history.entries().stream().map(entry -> history.entryFormatter().of(entry).title()))
         .contains(
             "Public referral form turned on",
@@ -549,14 +504,7 @@ class PublicReferralTest {
   }
 
   private List<String> recordsAbout(String name) {
-    return desk
-        .casework
-        .subjectAccess()
-        .search(desk.user("mo"), new PersonQuery(List.of(name), Optional.empty()), 1)
-        .orElseThrow()
-        .results()
-        .rows()
-        .stream()
+    return desk.recordsAbout(desk.user("mo"), name).stream()
         .map(result -> result.id().text())
         .toList();
   }
@@ -564,19 +512,14 @@ class PublicReferralTest {
   @Test
   void forgets_the_address_when_its_case_has_an_erasure() {
     CaseView view = desk.accept(desk.sent("A fall."));
-    var erase =
-        new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(3, Referrer.EMAIL)), "They asked.");
-    done(
-        desk.casework
-            .cases()
-            .execute(desk.user("mo"), view.reference(), erase, CommandOptions.now()));
+    var erase = erasure(3, Referrer.EMAIL);
+    desk.onCase(desk.user("mo"), view.reference(), erase);
     assertThat(desk.mail()).extracting(RenderedMail::address).doesNotContain(desk.address);
   }
 
   @Test
   void can_be_entered_for_an_unlisted_organisation_by_the_business_unit_only() {
-    Caller manager = desk.casework.partnerships().caller(desk.user("mo")).orElseThrow();
+    Caller manager = desk.caller(desk.user("mo"));
     ReferralForm form =
         new ReferralForm(
             manager.framework().pathway("appraisal").orElseThrow(),
@@ -585,15 +528,14 @@ class PublicReferralTest {
             Optional.empty());
     assertThat(form.errors()).isEmpty();
 
-    CaseView view =
-        done(desk.casework.cases().refer(manager.user(), form.command(), CommandOptions.now()));
+    CaseView view = desk.refer(manager.user(), form.command());
 
     assertThat(view.formatter().of(view.history().get(2)).answers())
         .contains(new FormattedAnswer("Referrer’s name", "Jo Penn"));
     assertThat(Addressee.all(view))
         .extracting(Addressee::title)
         .containsExactly("Reply to the referral from Larch House");
-    assertThat(desk.casework.cases().refer(desk.user("dee"), form.command(), CommandOptions.now()))
+    assertThat(desk.casework.cases().refer(desk.user("dee"), form.command(), NOW))
         .isInstanceOf(Outcome.Refused.class);
   }
 }

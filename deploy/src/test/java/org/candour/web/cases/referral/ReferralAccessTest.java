@@ -1,7 +1,9 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.time.Duration;
 import java.time.LocalDate;
@@ -14,8 +16,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.ReferralInbox.Filter;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
@@ -33,14 +33,12 @@ import org.candour.application.reporting.late.LateItem;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.body.Actor;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.family.FamilyFields;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,25 +48,12 @@ import org.junit.jupiter.api.Test;
 class ReferralAccessTest {
   private static final PersonId SAM = new PersonId("sam");
   private static final PersonId MO = new PersonId("mo");
-  private static InstallationFixture installation;
+  @AutoClose private static final InstallationFixture installation = InstallationFixture.create();
   private final ReferralDesk desk = new ReferralDesk(installation);
   private final List<RenderedMail> mail = new ArrayList<>();
 
-  @BeforeAll
-  static void start() throws Exception {
-    installation = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    installation.close();
-  }
-
   private void onCase(CaseView view, AccessCommand command) {
-    done(
-        desk.casework
-            .access()
-            .execute(desk.user("mo"), view.reference(), command, CommandOptions.now()));
+    desk.onAccess(desk.user("mo"), view.reference(), command);
   }
 
   private Outcome<PublicReferralView> conflict(String by, String referral, String person) {
@@ -111,15 +96,7 @@ class ReferralAccessTest {
         done(desk.send(desk.answers("A scald.").with("relative-1-name", "Vic Birch"))).reference();
     onCase(view, new AccessCommand.DeclareConflict(SAM, "Her uncle."));
     assertThat(desk.waiting("sam").items().rows()).isEmpty();
-    done(
-        desk.casework
-            .cases()
-            .execute(
-                desk.user("mo"),
-                view.reference(),
-                new ErasureCommand.Erase(
-                    List.of(new ErasureCommand.Erase.Answer(2, "child-name")), "Asked."),
-                CommandOptions.now()));
+    desk.onCase(desk.user("mo"), view.reference(), erasure(2, "child-name"));
     assertClosedToSam(referral);
     onCase(view, new AccessCommand.EndConflict(SAM, "A mistake."));
     assertThat(desk.view("sam", referral).sent()).isPresent();
@@ -145,13 +122,7 @@ class ReferralAccessTest {
     assertThat(Stream.of("mo", "sam", "eve"))
         .filteredOn(
             person ->
-                desk.casework
-                    .auditTrail()
-                    .ofPartnership(desk.user(person))
-                    .orElseThrow()
-                    .entries()
-                    .toString()
-                    .contains("An inquest."))
+                desk.auditTrail(desk.user(person)).entries().toString().contains("An inquest."))
         .containsExactly("mo");
 
     String reference = desk.accept(referral).reference();
@@ -167,8 +138,7 @@ class ReferralAccessTest {
 
   @Test
   void is_not_left_unseen_when_the_whole_business_unit_is_conflicted() {
-    desk.onPeople(
-        new PersonCommand.NamePerson(new PersonId("eve"), "Eve", Optional.of("eve@example.org")));
+    desk.setEmail(desk.user("mo"), new PersonId("eve"), "Eve", "eve@example.org");
     String referral = desk.sent("A fall.");
     done(conflict("mo", referral, "sam"));
     assertThat(done(conflict("mo", referral, "mo")).sent()).isEmpty();
@@ -214,7 +184,7 @@ class ReferralAccessTest {
 
   @Test
   void a_carried_conflict_is_the_services_and_stays_ended() {
-    desk.onPeople(new PersonCommand.NamePerson(MO, "Mo", Optional.of("mo@example.org")));
+    desk.setEmail(desk.user("mo"), MO, "Mo", "mo@example.org");
     CaseView earlier = refer("mo", child("Nia Alder"));
     CaseView stranger = refer("sam", child("Una Birch"));
     CaseView later = refer("dee", child("Nia Alder"));
@@ -231,12 +201,7 @@ class ReferralAccessTest {
         .asString()
         .contains("Carried over")
         .doesNotContain("uncle", later.reference());
-    assertThat(
-            desk.casework
-                .cases()
-                .view(desk.user("mo"), earlier.reference())
-                .orElseThrow()
-                .history())
+    assertThat(desk.view(desk.user("mo"), earlier.reference()).history())
         .filteredOn(entry -> entry.event() instanceof AccessEvent)
         .map(entry -> entry.metadata().by())
         .containsExactly(Actor.SERVICE);
@@ -265,8 +230,7 @@ class ReferralAccessTest {
 
   @Test
   void a_case_that_closes_to_the_whole_business_unit_is_not_left_unseen() {
-    desk.onPeople(
-        new PersonCommand.NamePerson(new PersonId("eve"), "Eve", Optional.of("eve@example.org")));
+    desk.setEmail(desk.user("mo"), new PersonId("eve"), "Eve", "eve@example.org");
     CaseView nia = refer("dee", child("Nia Alder"));
     CaseView oli = refer("dee", child("Oli Alder"));
     onCase(nia, new AccessCommand.DeclareConflict(SAM, "Her uncle."));
@@ -305,11 +269,8 @@ class ReferralAccessTest {
   }
 
   private void addRelative(CaseView view, String name) {
-    var add = new FamilyCommand.AddRelative(Map.of(FamilyFields.NAME, new Value.Text(name)));
-    done(
-        desk.casework
-            .cases()
-            .execute(desk.user("mo"), view.reference(), add, CommandOptions.now()));
+    var add = new FamilyCommand.AddRelative(Map.of(FamilyFields.NAME, words(name)));
+    desk.onCase(desk.user("mo"), view.reference(), add);
   }
 
   private static FormData child(String name) {
@@ -320,14 +281,14 @@ class ReferralAccessTest {
   }
 
   private CaseView refer(String person, FormData answers) {
-    Caller caller = desk.casework.partnerships().caller(desk.user(person)).orElseThrow();
+    Caller caller = desk.caller(desk.user(person));
     ReferralForm form =
         new ReferralForm(
             caller.framework().pathway("appraisal").orElseThrow(),
             caller,
             answers,
             Optional.empty());
-    return done(desk.casework.cases().refer(caller.user(), form.command(), CommandOptions.now()));
+    return desk.refer(caller.user(), form.command());
   }
 
   @Test

@@ -1,38 +1,24 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.textFile;
 
 import jakarta.ws.rs.core.Response;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentService;
-import org.candour.application.cases.files.FileKeys;
-import org.candour.application.cases.files.FileMaintenanceService;
-import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.files.ReferralFileStore;
 import org.candour.application.cases.referral.DraftOwner;
-import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.cases.referral.PublicReferralView;
-import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralReceipt;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
@@ -50,13 +36,11 @@ import org.candour.application.common.store.files.FileRow;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.reports.LetterheadRepository;
 import org.candour.application.common.store.reports.LetterheadRow;
-import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
-import org.candour.application.people.InitialAppointmentService;
-import org.candour.application.people.admin.TenantProvisioner;
-import org.candour.application.reviews.publication.PublicationService;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InitialAppointment;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -64,60 +48,33 @@ import org.candour.domain.pathway.Referrer;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
+import org.candour.web.common.PublicFrame;
 import org.candour.web.common.form.FormData;
 
 /**
  * Test fixture: a partnership whose public form is on. Mo and Sam are the business unit, Eve is the
  * scrutineer and Dee is a director.
  */
-final class ReferralDesk {
+final class ReferralDesk extends TestNode {
   static final Instant START = Instant.parse("2026-06-01T09:00:00Z");
   private static final AtomicInteger PARTNERSHIPS = new AtomicInteger();
 
   final String id = "north-" + PARTNERSHIPS.incrementAndGet();
   final PartnershipId partnership = new PartnershipId(id);
   final String address = "jo@" + id + ".example";
-  final Casework casework;
-  final PublicReferralService form;
-  final ReferralDraftService drafts;
-  final AttachmentService attachments;
-  final MailOutbox outbox;
-  final PublicationService publications;
-  final FileMaintenanceService maintenance;
-  private final Store store;
-  private Instant now = START;
 
   ReferralDesk(InstallationFixture installation) {
-    store = installation.store();
-    InstantSource clock = () -> now;
-    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-    FileStorageConfig storage =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    casework = new Casework(store, cache, clock, storage);
-    form = new PublicReferralService(store, cache, clock, storage);
-    drafts = new ReferralDraftService(casework.cases(), form, storage);
-    attachments = new AttachmentService(store, cache, clock, storage);
-    publications = new PublicationService(store, cache, clock, storage);
-    outbox = new MailOutbox(store, cache, clock);
-    maintenance = new FileMaintenanceService(store, storage, clock);
-    ByteString text = ByteString.utf8(policy());
-    store.inTransactionWithRetry(
-        tx -> {
-          TenantProvisioner.open(
-              tx, partnership, InstallationFixture.TEXTS.framework(text), text, now);
-          tx.repository(LetterheadRepository.class)
-              .save(
-                  partnership,
-                  new LetterheadRow("", "01632 960 100", "unit@example.org", ByteString.utf8("")));
-          return true;
-        });
+    super(installation, START);
+    installation.provision(
+        partnership, ByteString.utf8(InstallationFixture.policy("referral", id)), START);
+    var letterhead =
+        new LetterheadRow("", "01632 960 100", "unit@example.org", ByteString.utf8(""));
+    installation.write(
+        tx -> tx.repository(LetterheadRepository.class).save(partnership, letterhead));
     LocalDate from = LocalDate.of(2026, 1, 1);
-    new InitialAppointmentService(store, cache, clock)
-        .appoint(
-            partnership,
-            Stream.of("mo", "sam").map(name -> holder(name, "manager").firstFrom(from)).toList());
+    provisioner.appoint(
+        partnership, InstallationFixture.holders("council", "manager", "Mo", "Sam"), from);
     onPeople(
         new PersonCommand.NamePerson(new PersonId("sam"), "Sam", Optional.of("sam@example.org")));
     for (InitialAppointment holder :
@@ -134,47 +91,33 @@ final class ReferralDesk {
   }
 
   void onPeople(PeopleCommand command) {
-    done(casework.people().execute(user("mo"), command, CommandOptions.now()));
-  }
-
-  private String policy() {
-    try (InputStream in = ReferralDesk.class.getResourceAsStream("/referral/framework.yaml")) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-          .replace("partnership: northshire", "partnership: " + id);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    onPeople(user("mo"), command);
   }
 
   /** Puts a second version in force from today. */
   void changePolicy(String... beforeAndAfter) {
-    String changed = policy();
+    String changed = InstallationFixture.policy("referral", id);
     for (int at = 0; at < beforeAndAfter.length; at += 2) {
       changed = changed.replace(beforeAndAfter[at], beforeAndAfter[at + 1]);
     }
-    LocalDate today = LondonTime.dayOf(now);
+    LocalDate today = clock.today();
     ByteString text =
         ByteString.utf8(
             changed.replace("version: 1", "version: 2").replace("2026-01-01", today.toString()));
-    store.inTransactionWithRetry(
-        tx -> {
-          tx.partnerships()
-              .publish(partnership, new StoredFramework(2, today, text, text.sha256(), now));
-          return true;
-        });
+    installation.write(
+        tx ->
+            tx.partnerships()
+                .publish(
+                    partnership,
+                    new StoredFramework(2, today, text, text.sha256(), clock.instant())));
   }
 
   TenantUser user(String person) {
     return new TenantUser(partnership, new PersonId(person));
   }
 
-  void waitDays(int days) {
-    now = now.plus(Duration.ofDays(days));
-  }
-
   void turn(boolean on) {
-    assertThat(done(casework.referralInbox().turn(user("mo"), on, CommandOptions.now())).on())
-        .isEqualTo(on);
+    assertThat(done(casework.referralInbox().turn(user("mo"), on, NOW)).on()).isEqualTo(on);
   }
 
   /** A care home's referral of two siblings. */
@@ -234,7 +177,7 @@ final class ReferralDesk {
         ReferralForm.forPublic(
             framework.pathway("appraisal").orElseThrow(), framework, FormData.empty()),
         tab.repeat(26),
-        now);
+        clock.instant());
   }
 
   Outcome<ReferralReceipt> send(FormData data, IncomingFile... files) {
@@ -243,15 +186,11 @@ final class ReferralDesk {
 
   /** Sends a referral with one file, and returns its reference. */
   String sent(String account) {
-    return done(send(answers(account), file("Notes.txt", "Her notes."))).reference();
-  }
-
-  static IncomingFile file(String name, String text) {
-    return new IncomingFile(name, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    return done(send(answers(account), textFile("Notes.txt", "Her notes."))).reference();
   }
 
   Outcome<PublicReferralView> execute(String person, PublicReferralCommand.OnReferral command) {
-    return casework.referralInbox().execute(user(person), command, CommandOptions.now());
+    return casework.referralInbox().execute(user(person), command, NOW);
   }
 
   Outcome<ReferralInbox> decline(String person, String reason, String... referrals) {
@@ -260,7 +199,7 @@ final class ReferralDesk {
         .decline(
             user(person),
             new PublicReferralCommand.DeclineReferrals(List.of(referrals), reason),
-            CommandOptions.now());
+            NOW);
   }
 
   ReferralInbox waiting(String person) {
@@ -276,10 +215,7 @@ final class ReferralDesk {
   }
 
   CaseView caseOf(Outcome<PublicReferralView> outcome) {
-    return casework
-        .cases()
-        .view(user("mo"), done(outcome).caseReference().orElseThrow())
-        .orElseThrow();
+    return view(user("mo"), done(outcome).caseReference().orElseThrow());
   }
 
   PublicReferralView view(String person, String referral) {
@@ -298,23 +234,21 @@ final class ReferralDesk {
   ReferralAccess.Tasks tasks(String person) {
     return store.inTransactionWithRetry(
         tx ->
-            new ReferralAccess(
-                    partnership,
-                    tx,
-                    new PartnershipData(
-                        partnership, tx, new ReferenceDataCache(InstallationFixture.TEXTS), now),
-                    now)
+            new ReferralAccess(partnership, tx, data(tx), clock.instant())
                 .tasksOf(new PersonId(person)));
+  }
+
+  PartnershipData data(Store.Tx tx) {
+    return new PartnershipData(
+        partnership, tx, new ReferenceDataCache(InstallationFixture.TEXTS), clock.instant());
   }
 
   /** Stores an entry as an earlier release would have, without anything that now follows it. */
   void storeInCase(String caseId, JournalEvent event) {
     store.inTransactionWithRetry(
         tx -> {
-          var data =
-              new PartnershipData(
-                  partnership, tx, new ReferenceDataCache(InstallationFixture.TEXTS), now);
-          var entries = new ServiceEntries(partnership, tx, data, now);
+          var data = data(tx);
+          var entries = new ServiceEntries(partnership, tx, data, clock.instant());
           JournalSubject subject = JournalSubject.ofCase(caseId);
           entries.append(subject, caseId, data.journal(subject, caseId), List.of(event));
           entries.reproject(caseId, data.journal(subject, caseId));
@@ -325,16 +259,23 @@ final class ReferralDesk {
   /** Returns the files that nothing refers to. */
   List<FileRow> orphans() {
     return store.inTransactionWithRetry(
-        tx -> tx.repository(FileRepository.class).removable(partnership, now.plusSeconds(1), 50));
+        tx ->
+            tx.repository(FileRepository.class)
+                .removable(partnership, clock.instant().plusSeconds(1), 50));
   }
 
   /** Sends the emails that are due. */
   List<RenderedMail> mail() {
-    List<RenderedMail> sent = new ArrayList<>();
-    for (var next = outbox.next(partnership); next.isPresent(); next = outbox.next(partnership)) {
-      outbox.markSent(next.get());
-      sent.add(next.get());
-    }
-    return sent;
+    return mail(partnership);
+  }
+
+  static String html(Response response) {
+    return (String)
+        PublicFrame.render(
+                response,
+                "Northshire",
+                PublicFrame.GENERAL_PRIVACY,
+                RenderedPages.TEMPLATES::render)
+            .getEntity();
   }
 }

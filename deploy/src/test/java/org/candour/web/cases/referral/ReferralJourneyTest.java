@@ -1,8 +1,11 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
-import static org.candour.web.cases.referral.PublicReferralTest.html;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.date;
+import static org.candour.deploy.fixture.Values.textFile;
+import static org.candour.deploy.fixture.Values.words;
+import static org.candour.web.cases.referral.ReferralDesk.html;
 
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
@@ -15,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.IncomingFile;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.crypto.Secret;
 import org.candour.application.common.store.notes.FormDraftRow;
@@ -23,12 +25,10 @@ import org.candour.application.people.auth.FormDraftService;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.Referrer;
-import org.candour.domain.time.OnDate;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.common.form.FormData;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,19 +36,9 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("A referral that is filled in section by section")
 class ReferralJourneyTest {
-  private static InstallationFixture installation;
+  @AutoClose private static final InstallationFixture installation = InstallationFixture.create();
   private final ReferralDesk desk = new ReferralDesk(installation);
   private final Secret browser = Secret.generate();
-
-  @BeforeAll
-  static void start() throws Exception {
-    installation = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    installation.close();
-  }
 
   private ReferralJourney tab(String tab) {
     return desk.journey(desk.channel(browser, true, Optional.empty()), tab);
@@ -98,7 +88,7 @@ class ReferralJourneyTest {
     assertThat(post("you", Referrer.EMAIL, "jo@")).contains("Enter your name", "value=\"jo@\"");
     fillIn();
     tab("b").post("you", FormData.empty().with(Referrer.NAME, "Second Tab"));
-    tab("a").upload("files", Optional.of(ReferralDesk.file("Notes.txt", "Her notes.")));
+    tab("a").upload("files", Optional.of(textFile("Notes.txt", "Her notes.")));
     InputStream dropped = InputStream.nullInputStream();
     dropped.close();
     assertThat(follow(tab("a").upload("next", Optional.of(new IncomingFile("Map.txt", dropped)))))
@@ -227,28 +217,20 @@ class ReferralJourneyTest {
     assertThat(another(view).begin().getLocation()).hasPath(url + "/you");
     assertThat(another(view).post("you", FormData.empty().with("agency", "police")).getLocation())
         .hasPath(url + "/happened");
-    Map<String, Value> born =
-        Map.of("born", new Value.Moment(new OnDate(LocalDate.of(2019, 6, 1))));
-    done(
-        desk.casework
-            .cases()
-            .execute(
-                desk.user("sam"),
-                view.reference(),
-                new ReviewCommand.RecordFacts(born),
-                CommandOptions.now()));
+    Map<String, Value> born = Map.of("born", date(LocalDate.of(2019, 6, 1)));
+    desk.onCase(desk.user("sam"), view.reference(), new ReviewCommand.RecordFacts(born));
     assertThat(another(view).post("check", send.with("shown", "0")).getLocation())
         .hasPath(url + "/check");
     assertThat(another(view).post("check", send.with("shown", "1")).getLocation())
         .hasQuery("done=opened");
     assertThat(current(view).assessment().facts().of("born").open()).isEqualTo(born.get("born"));
     assertThat(current(view).referrals().all().get(1).answers())
-        .containsEntry("what-happened", new Value.Text("A burn."));
+        .containsEntry("what-happened", words("A burn."));
     assertThat(caseDrafts.of(desk.user("mo"), id -> true)).isEmpty();
   }
 
   private CaseView current(CaseView view) {
-    return desk.casework.cases().view(desk.user("mo"), view.reference()).orElseThrow();
+    return desk.view(desk.user("mo"), view.reference());
   }
 
   private ReferralJourney another(CaseView earlier) {

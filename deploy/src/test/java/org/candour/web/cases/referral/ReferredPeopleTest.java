@@ -1,7 +1,8 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -13,26 +14,21 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.common.command.BusinessCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.DisclosureCheck;
 import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.identifiers.CaseIdentifiers;
-import org.candour.application.meetings.MeetingView;
 import org.candour.application.records.copies.Copy;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.reviews.publication.MeetingPublisher;
 import org.candour.application.work.search.SearchResults;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.domain.body.MeetingMode;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.family.Family;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,36 +37,17 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @DisplayName("A person in a referral that no case has")
 class ReferredPeopleTest {
-  private static InstallationFixture installation;
+  @AutoClose private static final InstallationFixture installation = InstallationFixture.create();
   private final ReferralDesk desk = new ReferralDesk(installation);
   private final TenantUser mo = desk.user("mo");
-
-  @BeforeAll
-  static void start() throws Exception {
-    installation = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    installation.close();
-  }
 
   private MeetingPublisher publicMeeting() {
     desk.waitDays(1);
     desk.changePolicy(
         "retention:",
         "bodies:\n  board:\n    name: Board\n    rule: NS-G-01\n    chair: director\n    quorum: not set\n    decides by: not set\n    meets in public: { rule: NS-G-01 }\nretention:");
-    MeetingView meeting =
-        done(
-            desk.casework
-                .meetings()
-                .call(
-                    mo,
-                    "board",
-                    new AtInstant(ReferralDesk.START.plus(Duration.ofDays(40))),
-                    MeetingMode.IN_ROOM,
-                    CommandOptions.now()));
-    return desk.publications.ofMeeting(mo, "board", meeting.status().meeting());
+    var start = new AtInstant(ReferralDesk.START.plus(Duration.ofDays(40)));
+    return desk.publications.ofMeeting(mo, "board", desk.book(mo, "board", start));
   }
 
   private static BusinessCommand item(String summary) {
@@ -81,16 +58,16 @@ class ReferredPeopleTest {
   @Test
   void is_kept_off_the_public_page() {
     MeetingPublisher meeting = publicMeeting();
-    done(meeting.execute(item("Nia Alder was injured at home."), CommandOptions.now()));
+    done(meeting.execute(item("Nia Alder was injured at home."), NOW));
     String referral = desk.sent("A fall.");
     assertThat(meeting.view().orElseThrow().search().matches()).isOne();
     assertThat(
             meeting.execute(
                 new BusinessCommand.SubmitMeeting(Optional.of(new PersonId("sam")), "", false),
-                CommandOptions.now()))
+                NOW))
         .isInstanceOf(Outcome.Refused.class);
     done(desk.decline("sam", "Another area.", referral));
-    assertThat(meeting.execute(item("Oli Alder saw it."), CommandOptions.now()).toString())
+    assertThat(meeting.execute(item("Oli Alder saw it."), NOW).toString())
         .contains("may identify a person", "“Oli Alder”");
   }
 
@@ -105,7 +82,7 @@ class ReferredPeopleTest {
     done(
         desk.publications
             .ofMeeting(desk.user("sam"), "board", meeting)
-            .execute(item("Nia Alder was injured."), CommandOptions.now()));
+            .execute(item("Nia Alder was injured."), NOW));
     assertThat(toCheck()).containsExactly(referral);
     String reference = desk.accept(referral).reference();
     assertThat(toCheck()).containsExactly(reference);
@@ -124,20 +101,16 @@ class ReferredPeopleTest {
   }
 
   private boolean isClear(Instant shared) {
-    return desk.casework
-        .erasure()
-        .queries()
-        .read(
-            mo,
-            request ->
-                new DisclosureCheck(request)
-                    .search(
-                        List.of("Nia Alder"),
-                        SearchScope.ofPublic(CaseIdentifiers.none()),
-                        text -> shared)
-                    .get(0)
-                    .isEmpty())
-        .orElseThrow();
+    return desk.read(
+        mo,
+        request ->
+            new DisclosureCheck(request)
+                .search(
+                    List.of("Nia Alder"),
+                    SearchScope.ofPublic(CaseIdentifiers.none()),
+                    text -> shared)
+                .get(0)
+                .isEmpty());
   }
 
   @Test
@@ -162,14 +135,7 @@ class ReferredPeopleTest {
     var scope = new ErasureScope.Case(from.reference());
     Set<String> items = Set.of("subject." + member);
     List<Copy> copies = desk.casework.erasure().preview(mo, scope, items).orElseThrow().copies();
-    done(
-        desk.casework
-            .erasure()
-            .erase(
-                mo,
-                scope,
-                new ErasureCommand.EraseItems(items, "She asked."),
-                CommandOptions.now()));
+    desk.eraseItems(mo, scope, items);
     return copies;
   }
 

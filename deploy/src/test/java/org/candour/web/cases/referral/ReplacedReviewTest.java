@@ -1,7 +1,12 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.NO;
+import static org.candour.deploy.fixture.Values.YES;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.time.Duration;
 import java.util.List;
@@ -13,14 +18,10 @@ import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.letters.Addressee;
 import org.candour.application.cases.letters.LetterKind;
-import org.candour.application.cases.referral.PublicReferralService;
-import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
@@ -29,18 +30,16 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.ReadKind;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.demo.DemoFixture;
-import org.candour.domain.body.MeetingMode;
+import org.candour.deploy.fixture.Values;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.CaseAccessRules;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.common.form.FormData;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -54,51 +53,28 @@ class ReplacedReviewTest {
   private static final TenantUser MANAGER = user("diane-whitlock");
   private static final TenantUser MEMBER = user("samuel-osei");
 
-  private DemoFixture demo;
+  @AutoClose private final DemoFixture demo = DemoFixture.withPeople("kent");
   private String reference;
 
   @BeforeEach
   void policeRefer() throws Exception {
-    demo = DemoFixture.copyOf("kent");
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
             "practice-review",
             "kent-police",
-            Map.of(
-                "child-name",
-                new Value.Text("Ines Garcia"),
-                "panel-notified",
-                new Value.YesNo(false)),
-            Map.of(
-                "why-criteria",
-                new Value.Text(WARNING),
-                "parallel-proceedings",
-                new Value.Text("none")));
-    reference =
-        done(demo.casework.cases().refer(user("hannah-frost"), referral, CommandOptions.now()))
-            .reference();
-  }
-
-  @AfterEach
-  void close() {
-    demo.close();
+            Map.of("child-name", words("Ines Garcia"), "panel-notified", NO),
+            Map.of("why-criteria", words(WARNING), "parallel-proceedings", words("none")));
+    reference = demo.refer(user("hannah-frost"), referral).reference();
   }
 
   @Test
   void becomes_one_without_retyping_and_resumes_if_that_was_a_mistake() {
     String meeting =
-        done(demo.casework
-                .meetings()
-                .call(
-                    MANAGER,
-                    new NewMeetingCommand.CallMeeting(
-                        GROUP,
-                        new AtInstant(DemoFixture.START.plus(Duration.ofDays(7))),
-                        MeetingMode.IN_ROOM),
-                    List.of(new AgendaCommand.ListItem(reference, "review-1", "decision")),
-                    CommandOptions.now()))
-            .status()
-            .meeting();
+        demo.book(
+            MANAGER,
+            GROUP,
+            new AtInstant(DemoFixture.START.plus(Duration.ofDays(7))),
+            new AgendaCommand.ListItem(reference, REVIEW, "decision"));
     assertThat(journey().begin().getLocation().getPath()).endsWith("/happened");
     assertThat(page("happened"))
         .contains("Already answered in: Referral from Kent Police.")
@@ -107,9 +83,8 @@ class ReplacedReviewTest {
 
     ReviewStatus replaced = view(MANAGER).assessment().reviews().get(0);
     assertThat(replaced.ended().orElseThrow().outcome()).isEqualTo("Replaced by “Rapid Review”");
-    assertThat(view(MANAGER).tasks()).noneMatch(shown -> shown.task().review().equals("review-1"));
-    assertThat(view(MANAGER).assessment().facts().of("panel-notified").open())
-        .isEqualTo(new Value.YesNo(true));
+    assertThat(view(MANAGER).tasks()).noneMatch(shown -> shown.task().review().equals(REVIEW));
+    assertThat(view(MANAGER).assessment().facts().of("panel-notified").open()).isEqualTo(YES);
     assertThat(counted()).containsExactly("rapid-review");
     assertThat(
             demo.casework.meetings().view(MANAGER, GROUP, meeting).orElseThrow().status().items())
@@ -119,14 +94,7 @@ class ReplacedReviewTest {
         view(MEMBER).toDeclare().stream()
             .map(CaseAccessRules.Declaration::id)
             .collect(Collectors.toSet());
-    done(
-        demo.casework
-            .access()
-            .execute(
-                MEMBER,
-                reference,
-                new AccessCommand.Declare(MEMBER.person(), declarations),
-                CommandOptions.now()));
+    demo.onAccess(MEMBER, reference, new AccessCommand.Declare(MEMBER.person(), declarations));
     assertThat(view(MEMBER).referrals().all())
         .extracting(CaseReferral::title)
         .containsExactly("Referral from Kent Police", "Opening of “Rapid Review”");
@@ -145,7 +113,7 @@ class ReplacedReviewTest {
             "none (Source: Referral from Kent Police,",
             "An inquest (Source: ");
 
-    assertThat(execute(new ReviewCommand.SetAsideReview("review-2", Optional.of("review-1"), "")))
+    assertThat(execute(new ReviewCommand.SetAsideReview("review-2", Optional.of(REVIEW), "")))
         .isInstanceOf(Outcome.Refused.class);
     done(execute(new ReviewCommand.SetAsideReview("review-2", Optional.empty(), "Wrong case.")));
 
@@ -156,8 +124,7 @@ class ReplacedReviewTest {
     assertThat(view(MANAGER).tasks())
         .isNotEmpty()
         .noneMatch(shown -> shown.task().review().equals("review-2"));
-    assertThat(view(MANAGER).assessment().facts().of("panel-notified").open())
-        .isEqualTo(new Value.YesNo(false));
+    assertThat(view(MANAGER).assessment().facts().of("panel-notified").open()).isEqualTo(NO);
     assertThat(view(MANAGER).assessment().facts().recordedValue("abuse")).isEmpty();
     assertThat(view(MANAGER).referrals().all()).hasSize(1);
   }
@@ -171,16 +138,16 @@ class ReplacedReviewTest {
     assertThat(counted()).containsExactly("practice-review", "rapid-review");
 
     assertThat(
-            execute(new ReviewCommand.SetAsideReview("review-2", Optional.of("review-1"), ""))
+            execute(new ReviewCommand.SetAsideReview("review-2", Optional.of(REVIEW), ""))
                 .toString())
         .contains("must be completed");
-    done(execute(new ReviewCommand.SetAsideReview("review-1", Optional.of("review-2"), "")));
+    done(execute(new ReviewCommand.SetAsideReview(REVIEW, Optional.of("review-2"), "")));
     assertThat(counted()).containsExactly("rapid-review");
   }
 
   @Test
   void gives_way_by_the_policy_when_nobody_is_asked() {
-    Value text = new Value.Text("Invented.");
+    Value text = words("Invented.");
     done(
         execute(
             new ReviewCommand.OpenReview(
@@ -234,7 +201,7 @@ class ReplacedReviewTest {
   }
 
   private List<String> counted() {
-    return new QueryRunner(demo.installation.store(), demo.cache, demo.clock)
+    return new QueryRunner(demo.store, demo.cache, demo.clock)
             .find(MANAGER, ReadKind.CASE, request -> request.open(reference))
             .map(
                 opened ->
@@ -253,14 +220,9 @@ class ReplacedReviewTest {
   private ReferralJourney journey() {
     CaseView view = view(MANAGER);
     Casework casework = demo.casework;
-    ReferralDraftService drafts =
-        new ReferralDraftService(
-            casework.cases(),
-            new PublicReferralService(
-                demo.installation.store(), demo.cache, demo.clock, DemoFixture.STORAGE),
-            DemoFixture.STORAGE);
+
     return new ReferralJourney(
-        new AnotherReviewChannel(view, drafts, casework.formDrafts(), casework.cases()),
+        new AnotherReviewChannel(view, demo.drafts, casework.formDrafts(), casework.cases()),
         ReferralForm.blank("rapid-review", view.caller(), Optional.of(view)),
         "a".repeat(26),
         demo.clock.instant());
@@ -269,15 +231,14 @@ class ReplacedReviewTest {
   private Outcome<CaseView> execute(CaseCommand command) {
     return demo.casework
         .cases()
-        .execute(
-            MANAGER, reference, command, CommandOptions.now().withVersionTag(view(MANAGER).tag()));
+        .execute(MANAGER, reference, command, NOW.withVersionTag(view(MANAGER).tag()));
   }
 
   private CaseView view(TenantUser user) {
-    return demo.casework.cases().view(user, reference).orElseThrow();
+    return demo.view(user, reference);
   }
 
   private static TenantUser user(String person) {
-    return new TenantUser(new PartnershipId("kent"), new PersonId(person));
+    return Values.user("kent", person);
   }
 }

@@ -1,22 +1,19 @@
 package org.candour.web.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.because;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Commands.withdrawEntry;
 
 import java.time.LocalDate;
-import java.util.Optional;
-import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.deploy.demo.DemoFixture;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
-import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.Journal;
@@ -36,7 +33,7 @@ class TermsOfReviewTest {
   @Test
   void go_to_every_agency_and_any_other_that_is_selected_without_the_reasons() throws Exception {
     try (DemoFixture demo = DemoFixture.copyOf("stockport")) {
-      CaseView view = beforeTheRequest(demo.casework.cases());
+      CaseView view = beforeTheRequest(demo);
       RequestTarget target =
           RequestTarget.of(view, view.assessment().reviews().get(0), "chronologies");
       FormData data =
@@ -52,14 +49,14 @@ class TermsOfReviewTest {
                   ADMINISTRATOR,
                   CASE,
                   new AgencyRequestForm(target, view.assessment().facts(), data).toCommand(true),
-                  CommandOptions.now()));
+                  NOW));
 
       ReturnView school =
           demo.casework
               .returns()
               .view(
                   new TenantUser(STOCKPORT, new PersonId("sadia-rahman")),
-                  new ReturnLocator(CASE, "review-1", "chronologies", "education-service"))
+                  new ReturnLocator(CASE, REVIEW, "chronologies", "education-service"))
               .orElseThrow();
       assertThat(school.period().instruction())
           .isEqualTo("Cover the period from 8 September 2025 to 6 March 2026.");
@@ -78,8 +75,8 @@ class TermsOfReviewTest {
     }
   }
 
-  private static CaseView beforeTheRequest(CaseService cases) {
-    CaseView view = cases.view(ADMINISTRATOR, CASE).orElseThrow();
+  private static CaseView beforeTheRequest(DemoFixture demo) {
+    CaseView view = demo.view(ADMINISTRATOR, CASE);
     long request =
         view.assessment()
             .reviews()
@@ -88,17 +85,6 @@ class TermsOfReviewTest {
             .orElseThrow()
             .sequence()
             .orElseThrow();
-    return done(
-        cases.execute(
-            ADMINISTRATOR,
-            CASE,
-            new CorrectionCommand.Correct(
-                request, CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)),
-            new CommandOptions(
-                EntryBasis.ACT,
-                Optional.empty(),
-                Optional.of("Sent in error."),
-                Optional.of(view.tag()),
-                Optional.empty())));
+    return demo.onCase(ADMINISTRATOR, CASE, withdrawEntry(request), because("Sent in error."));
   }
 }

@@ -1,7 +1,13 @@
 package org.candour.web.cases.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.NO;
+import static org.candour.deploy.fixture.Values.YES;
+import static org.candour.deploy.fixture.Values.choice;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.util.HashMap;
 import java.util.List;
@@ -13,21 +19,19 @@ import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
-import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.demo.DemoFixture;
+import org.candour.deploy.fixture.Values;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.StepStatus;
@@ -44,15 +48,15 @@ import org.junit.jupiter.api.Test;
 class JointReviewTest {
   private static final TenantUser MANAGER = user("grace-adeyemi");
   private static final TenantUser SCRUTINEER = user("imran-qureshi");
-  private static final Value YES = new Value.YesNo(true);
-  private static final Value TEXT = new Value.Text("Invented.");
+
+  private static final Value TEXT = words("Invented.");
 
   private DemoFixture demo;
   private String reference;
 
   @Test
   void is_started_asked_about_booked_and_scrutinised_once() throws Exception {
-    try (DemoFixture copy = DemoFixture.copyOf("mk-together")) {
+    try (DemoFixture copy = DemoFixture.withPeople("mk-together")) {
       demo = copy;
       openBoth();
       assertThat(stepsToDo(MANAGER))
@@ -63,12 +67,7 @@ class JointReviewTest {
       submit(MANAGER, "begin", "do", FormData.empty());
       execute(
           new AgencyCommand.AskAgencies(
-              "review-1",
-              "agency-information",
-              Set.of("tvp"),
-              Map.of(),
-              Optional.empty(),
-              Map.of()));
+              REVIEW, "agency-information", Set.of("tvp"), Map.of(), Optional.empty(), Map.of()));
       assertThat(stepsToDo(MANAGER)).containsExactly("recommendation");
 
       MeetingView meeting = book();
@@ -101,49 +100,31 @@ class JointReviewTest {
   private void openBoth() {
     Map<String, Value> facts =
         Map.of(
-            "subject", new Value.Choice("adult"),
+            "subject", choice("adult"),
             "died", YES,
             "domestic-death", YES,
-            "care-leaver", new Value.YesNo(false),
-            "rough-sleeping", new Value.YesNo(false));
+            "care-leaver", NO,
+            "rough-sleeping", NO);
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
             "adult-rapid-review", "mkcc", facts, Map.of("reason", TEXT, "line-manager", TEXT));
-    reference =
-        done(demo.casework.cases().refer(MANAGER, referral, CommandOptions.now())).reference();
+    reference = demo.refer(MANAGER, referral).reference();
     execute(
         new ReviewCommand.OpenReview(
             "domestic-homicide-rapid-review",
             "tvp",
             Map.of(),
-            Map.of(
-                "reason",
-                TEXT,
-                "dhr-route",
-                new Value.Choice("police-notice"),
-                "written-notice",
-                YES)));
+            Map.of("reason", TEXT, "dhr-route", choice("police-notice"), "written-notice", YES)));
   }
 
   private MeetingView book() {
     List<AgendaCommand.ListItem> items =
-        new JointReviews(view(MANAGER), "review-1", "recommendation")
+        new JointReviews(view(MANAGER), REVIEW, "recommendation")
             .selected(List.of("review-2")).stream()
                 .map(review -> new AgendaCommand.ListItem(reference, review, "recommendation"))
                 .toList();
-    NewMeetingCommand.CallMeeting booking =
-        new NewMeetingCommand.CallMeeting(
-            "lcrp", new AtInstant(demo.clock.instant()), MeetingMode.IN_ROOM);
-    String meeting =
-        done(demo.casework
-                .meetings()
-                .call(MANAGER, booking, items.subList(0, 1), CommandOptions.now()))
-            .status()
-            .meeting();
-    return done(
-        demo.casework
-            .meetings()
-            .list(MANAGER, "lcrp", meeting, items.subList(1, 2), CommandOptions.now()));
+    String meeting = demo.book(MANAGER, "lcrp", new AtInstant(demo.clock.instant()), items.get(0));
+    return done(demo.casework.meetings().list(MANAGER, "lcrp", meeting, items.subList(1, 2), NOW));
   }
 
   private void decide(MeetingView meeting) {
@@ -183,10 +164,7 @@ class JointReviewTest {
   }
 
   private void at(MeetingView meeting, MeetingCommand command) {
-    done(
-        demo.casework
-            .meetings()
-            .execute(MANAGER, "lcrp", meeting.status().meeting(), command, CommandOptions.now()));
+    demo.atMeeting(MANAGER, "lcrp", meeting.status().meeting(), command);
   }
 
   private String page(TenantUser user, String step, String act) {
@@ -197,11 +175,11 @@ class JointReviewTest {
 
   private void submit(TenantUser user, String step, String act, FormData data) {
     StepForm form = form(user, step, act, form(user, step, act, data).initialData());
-    done(demo.casework.cases().executeAll(user, reference, form.commands(), CommandOptions.now()));
+    done(demo.casework.cases().executeAll(user, reference, form.commands(), NOW));
   }
 
   private StepForm form(TenantUser user, String step, String act, FormData data) {
-    return StepForm.of(view(user), new StepForm.Target("review-1", step, act), data).orElseThrow();
+    return StepForm.of(view(user), new StepForm.Target(REVIEW, step, act), data).orElseThrow();
   }
 
   private List<String> stepsToDo(TenantUser user) {
@@ -213,14 +191,14 @@ class JointReviewTest {
   }
 
   private void execute(CaseCommand command) {
-    done(demo.casework.cases().execute(MANAGER, reference, command, CommandOptions.now()));
+    demo.onCase(MANAGER, reference, command);
   }
 
   private CaseView view(TenantUser user) {
-    return demo.casework.cases().view(user, reference).orElseThrow();
+    return demo.view(user, reference);
   }
 
   private static TenantUser user(String person) {
-    return new TenantUser(new PartnershipId("mk-together"), new PersonId(person));
+    return Values.user("mk-together", person);
   }
 }

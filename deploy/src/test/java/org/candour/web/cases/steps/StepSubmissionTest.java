@@ -2,6 +2,7 @@ package org.candour.web.cases.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.RenderedPages.html;
+import static org.candour.deploy.fixture.Commands.REVIEW;
 
 import jakarta.ws.rs.core.Response;
 import java.lang.reflect.Proxy;
@@ -11,19 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.deploy.demo.DemoFixture;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
+import org.candour.deploy.fixture.Values;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.proof.ByteString;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
 import org.eclipse.microprofile.config.Config;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -32,14 +31,13 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("A step that takes a document and makes recommendations")
 class StepSubmissionTest {
-  private static final TenantUser HEAD =
-      new TenantUser(new PartnershipId("stockport"), new PersonId("fiona-grant"));
+  private static final TenantUser HEAD = Values.user("stockport", "fiona-grant");
   private static final String CASE = "ST-2026-0003";
   private static final String FILE = "file-answer-review-report";
   private static final Map<String, UploadedFormFile> REPORT =
       Map.of(FILE, new UploadedFormFile("Report.txt", ByteString.utf8("The findings."), false));
 
-  private DemoFixture demo;
+  @AutoClose private DemoFixture demo;
   private StepController page;
 
   @BeforeEach
@@ -51,7 +49,7 @@ class StepSubmissionTest {
           {
             partnership = "stockport";
             caseService = demo.casework.cases();
-            review = "review-1";
+            review = REVIEW;
             step = "malr-sign-off";
             reference = CASE;
           }
@@ -67,9 +65,7 @@ class StepSubmissionTest {
           }
         };
     page.accessService = demo.casework.access();
-    page.attachments =
-        new AttachmentService(
-            demo.installation.store(), demo.cache, demo.clock, DemoFixture.STORAGE);
+    page.attachments = demo.attachments;
     page.email =
         new EmailAvailability(
             (Config)
@@ -78,11 +74,6 @@ class StepSubmissionTest {
                     new Class<?>[] {Config.class},
                     (config, method, arguments) -> Optional.empty()));
     page.act = "decide";
-  }
-
-  @AfterEach
-  void stop() {
-    demo.close();
   }
 
   @Test
@@ -155,6 +146,6 @@ class StepSubmissionTest {
   }
 
   private CaseView view() {
-    return demo.casework.cases().view(HEAD, CASE).orElseThrow();
+    return demo.view(HEAD, CASE);
   }
 }

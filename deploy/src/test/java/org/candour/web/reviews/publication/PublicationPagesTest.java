@@ -2,7 +2,10 @@ package org.candour.web.reviews.publication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.RenderedPages.TEMPLATES;
-import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.words;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.DecisionCommand;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.publication.PublishingCase;
@@ -22,12 +26,14 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.http.PublicUrl;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CaseNotices;
+import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.candour.web.reviews.documents.StepDocuments;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
@@ -35,19 +41,9 @@ import org.w3c.dom.Document;
 @Tag("database")
 class PublicationPagesTest {
 
-  private static InstallationFixture installation;
+  @AutoClose private static final InstallationFixture installation = InstallationFixture.create();
 
   private final PublishingCase review = new PublishingCase(installation);
-
-  @BeforeAll
-  static void start() throws Exception {
-    installation = InstallationFixture.create();
-  }
-
-  @AfterAll
-  static void stop() {
-    installation.close();
-  }
 
   private String render(String template, Object view) {
     return render(template, view, FormData.empty());
@@ -266,7 +262,7 @@ class PublicationPagesTest {
             candidate("Una Chosen"),
             candidate("Ruth Vale"),
             new CommissionEvent.ReviewerAppointed(
-                PublishingCase.REVIEW, "hire", "author", "commission-1", 101, Map.of()));
+                REVIEW, "hire", "author", "commission-1", 101, Map.of()));
 
     assertThat(PrepareReleaseForm.initial(view, review.release()).text(PublicationEvent.REVIEWER))
         .isEqualTo("Ruth Vale");
@@ -274,11 +270,7 @@ class PublicationPagesTest {
 
   private static JournalEvent candidate(String name) {
     return new CommissionEvent.CandidateRecorded(
-        PublishingCase.REVIEW,
-        "hire",
-        Optional.empty(),
-        0,
-        Map.of(CommissionEvent.NAME, new Value.Text(name)));
+        REVIEW, "hire", Optional.empty(), 0, Map.of(CommissionEvent.NAME, words(name)));
   }
 
   /** Adds events to a view's history, numbered from 100. */
@@ -305,5 +297,53 @@ class PublicationPagesTest {
         view.restrictions(),
         view.permissions(),
         view.tag());
+  }
+
+  @Test
+  void the_overview_and_the_form_say_that_a_draft_was_sent_back() {
+    String notice = "Version 1 of “Review report” was sent back for changes";
+    review.attachReport("First draft");
+    submit();
+    assertThat(notices()).doesNotContain(notice);
+
+    Map<String, Value> changes = Map.of("changes", words("Shorten it."));
+    done(review.record("dee", new DecisionCommand.Decide(REVIEW, "sign", "amend", changes), NOW));
+    assertThat(briefing()).singleElement().asString().contains("Sent back", "Shorten it.");
+    assertThat(notices()).contains(notice);
+    assertThat(warning()).startsWith("Version 1 was sent back for changes.");
+
+    review.attachReport("Second draft");
+    assertThat(notices()).contains(notice);
+    assertThat(warning()).isEmpty();
+
+    submit();
+    assertThat(notices()).doesNotContain(notice);
+    assertThat(briefing()).isEmpty();
+  }
+
+  private List<EarlierDecision> briefing() {
+    CaseView view = view();
+    return EarlierDecision.answeredBy(view, view.assessment().reviews().get(0), "write");
+  }
+
+  private void submit() {
+    done(review.record("mo", PublishingCase.step("write", Map.of()), NOW));
+  }
+
+  private CaseView view() {
+    return review.view(review.user("mo"), review.reference);
+  }
+
+  private String notices() {
+    return new CaseNotices(view(), "", Map.of()).links().toString();
+  }
+
+  private String warning() {
+    CaseView view = view();
+    String page = CaseHeader.url(view.caller(), view.reference());
+    return StepDocuments.of(view, REVIEW, "write", List.of(), page, List.of())
+        .uploads()
+        .get(0)
+        .warning();
   }
 }
