@@ -7,6 +7,7 @@ import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Values.referrerAt;
 import static org.candour.deploy.fixture.Values.words;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +57,7 @@ class ReferrerInDirectoryTest {
         "write: { duty: Report written,",
         "tell: { duty: Referrer notified, tells: the agency that referred,");
     CaseView view = desk.accept(desk.sent("A fall."));
+    desk.advance(Duration.ofSeconds(1)); // so that this referral is the first
     desk.accept(
         done(desk.send(
                 desk.answers("Again.")
