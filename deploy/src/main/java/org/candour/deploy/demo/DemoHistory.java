@@ -1,12 +1,10 @@
 package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import jakarta.inject.Inject;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeopleCommand;
@@ -26,18 +24,7 @@ import org.candour.domain.time.LondonTime;
  * Adds the scrutineer's audits, two fictional partnerships, and three years of imported history for
  * every partnership.
  */
-@SingletonBean
-public class DemoHistory {
-  private final PartnershipProvisioner provisioner;
-  private final Casework casework;
-  private final DemoSeeder seeder;
-
-  @Inject
-  public DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSeeder seeder) {
-    this.provisioner = provisioner;
-    this.casework = casework;
-    this.seeder = seeder;
-  }
+record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSeeder seeder) {
 
   /** Throws if a row is not imported. */
   void seed(PartnershipId partnership) {

@@ -1,7 +1,6 @@
 package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.matters.MatterService;
-import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PeriodReportCommand;
@@ -24,30 +22,14 @@ import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 
 /** Starts last year's annual reports in the demo. They draw on its history, so they follow it. */
-@SingletonBean
-public class DemoReports {
+record DemoReports(
+    MatterService matters,
+    PeriodReportService reports,
+    InstantSource clock,
+    AttachmentService attachments,
+    DemoSeeder seeder) {
 
   private static final int DAYS_TO_WRITE = 21;
-
-  private final MatterService matters;
-  private final PeriodReportService reports;
-  private final InstantSource clock;
-  private final AttachmentService attachments;
-  private final DemoSeeder seeder;
-
-  @Inject
-  public DemoReports(
-      MatterService matters,
-      PeriodReportService reports,
-      InstantSource clock,
-      AttachmentService attachments,
-      DemoSeeder seeder) {
-    this.seeder = seeder;
-    this.matters = matters;
-    this.reports = reports;
-    this.clock = clock;
-    this.attachments = attachments;
-  }
 
   /** Throws if anything is refused. */
   void seed(PartnershipId partnership) {

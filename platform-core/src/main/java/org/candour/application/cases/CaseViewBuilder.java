@@ -112,7 +112,7 @@ public record CaseViewBuilder(RequestContext request) {
   /** Returns whether the caller may name representatives for any agency in the case. */
   private boolean namesRepresentatives(CaseFile caseFile, Assessment current) {
     Authority today = request.authority();
-    Framework framework = request.caller().framework();
+    Framework framework = request.framework();
     return !new AccessManagementRights(framework, today, current, request.person())
             .managedAgencies(caseFile)
             .isEmpty()

@@ -19,12 +19,12 @@ public record DueDuty(RecurringDuty duty, DueDates dates) {
 
   /** Returns each outstanding duty once, from one query of the deadline rows. */
   public static List<DueDuty> all(RequestContext request) {
-    return in(request.caller().framework(), rows(request));
+    return in(request.framework(), rows(request));
   }
 
   /** Reads the deadline rows of every recurring duty and meeting. */
   public static List<DueRow> rows(RequestContext request) {
-    Framework framework = request.caller().framework();
+    Framework framework = request.framework();
     List<String> subjects =
         RecurringDutyCalculator.withRecurringWork(framework).map(Ids::ofBody).toList();
     return subjects.isEmpty()

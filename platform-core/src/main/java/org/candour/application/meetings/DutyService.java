@@ -48,7 +48,7 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
         .read(
             user,
             request ->
-                request.caller().framework().duties().values().stream()
+                request.framework().duties().values().stream()
                     .map(duty -> duty.body().orElse(BodyFile.NO_BODY))
                     .distinct()
                     .flatMap(body -> calculator(request).of(user.person(), body).stream())

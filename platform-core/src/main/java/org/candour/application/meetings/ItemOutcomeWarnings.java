@@ -62,7 +62,7 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
   }
 
   private Reason asReason(EntryFlag flag) {
-    Optional<Rule> rule = flag.rule().map(request.caller().framework().rulebook().rules()::get);
+    Optional<Rule> rule = flag.rule().map(request.framework().rulebook().rules()::get);
     return new Reason(Reason.Kind.RULE, flag.says(), Optional.empty(), rule, Optional.empty());
   }
 

@@ -67,7 +67,7 @@ public final class MatterFollowUp {
    * reads.
    */
   public static List<Waiting> waiting(RequestContext request, String body) {
-    return request.caller().framework().matterTypes().stream()
+    return request.framework().matterTypes().stream()
         .filter(type -> escalations(type).anyMatch(step -> bodyOf(step).equals(body)))
         .flatMap(
             type ->

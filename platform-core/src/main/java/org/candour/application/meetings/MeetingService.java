@@ -179,7 +179,7 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
   /** The same within an existing request. */
   public static Set<String> bookableBodies(RequestContext request) {
     Authority authority = request.authority();
-    return request.caller().framework().bodies().keySet().stream()
+    return request.framework().bodies().keySet().stream()
         .filter(
             body ->
                 !request.caller().closed()

@@ -24,7 +24,7 @@ public record PeopleViewBuilder(RequestContext request) {
 
   /** Builds the view from a journal, with the seats on the given day. */
   PeopleView of(PartnershipData.StoredJournal journal, LocalDate day) {
-    Framework framework = request.data().history().on(day).orElse(request.caller().framework());
+    Framework framework = request.data().history().on(day).orElse(request.framework());
     Roster roster =
         new InvitationExpiry(request.partnership(), request.tx())
             .applyTo(Engine.roster(journal.entries(), Instant.MAX));
@@ -105,6 +105,6 @@ public record PeopleViewBuilder(RequestContext request) {
 
   private boolean manages() {
     return request.caller().inBusinessUnit()
-        || request.caller().framework().appointingPosts().stream().anyMatch(posts()::contains);
+        || request.framework().appointingPosts().stream().anyMatch(posts()::contains);
   }
 }

@@ -66,7 +66,7 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
         .history()
         .on(request.today())
         .map(Framework::version)
-        .orElseGet(() -> request.caller().framework().version());
+        .orElseGet(() -> request.framework().version());
   }
 
   /**
@@ -153,7 +153,7 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
    * Returns every template adapted to this partnership, starting with the one it was created from.
    */
   List<TemplateView> templates() {
-    Framework own = request.caller().framework();
+    Framework own = request.framework();
     TemplateParameters templateParameters =
         new TemplateParameters(partnership(), own.name(), own.bankHolidays(), own.inForceFrom());
     String begun =

@@ -41,7 +41,6 @@ record OutdatedPolicy(int version, PolicyText policy, PolicyOrigin origin) {
   private static Optional<PolicyOrigin.TemplateCopy> opening(DraftQueries queries) {
     return queries
         .request()
-        .tx()
         .repository(ProvisioningRepository.class)
         .template(queries.partnership())
         .flatMap(id -> queries.published(1).map(first -> new PolicyOrigin.TemplateCopy(id, first)));

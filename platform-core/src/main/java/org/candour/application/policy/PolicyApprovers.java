@@ -20,7 +20,7 @@ public record PolicyApprovers(RequestContext request) {
    * may not approve their own changes.
    */
   boolean isApprover() {
-    Set<String> posts = request.caller().framework().approvingPosts();
+    Set<String> posts = request.framework().approvingPosts();
     return posts.isEmpty()
         ? request.caller().inBusinessUnit()
         : request
@@ -34,7 +34,7 @@ public record PolicyApprovers(RequestContext request) {
 
   /** Returns the approvers who are not among the given authors. */
   List<PersonId> eligible(Set<PersonId> writers) {
-    Framework current = request.caller().framework();
+    Framework current = request.framework();
     Set<String> posts =
         current.approvingPosts().isEmpty() ? current.businessUnitPosts() : current.approvingPosts();
     LocalDate today = request.today();

@@ -119,8 +119,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     Optional<Rule> rule = Optional.ofNullable(current.rules().get(confirmReading.rule()));
     String reading = rule.flatMap(Rule::assumed).orElse("");
     ByteString sentence = SetupTaskState.sentenceHash(rule.map(Rule::text).orElse(""), reading);
-    ProvisioningRepository repository =
-        queries.request().tx().repository(ProvisioningRepository.class);
+    ProvisioningRepository repository = queries.request().repository(ProvisioningRepository.class);
     if (!repository.reviewedSentences(queries.partnership()).contains(sentence)) {
       write(new PolicyEvent.ReadingConfirmed(confirmReading.rule(), reading));
       repository.markReviewed(

@@ -177,7 +177,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
         request ->
             Optional.of(new PolicyApprovers(request).eligible(view.writers()))
                 .filter(left -> view.status() == Status.WAITS && left.isEmpty())
-                .map(none -> PolicyApprovers.noApproverMessage(request.caller().framework())));
+                .map(none -> PolicyApprovers.noApproverMessage(request.framework())));
   }
 
   /** Returns whether a draft is identical to its base version. */

@@ -62,20 +62,6 @@ public record Attendee(
     return new Attendee(person, agency, agencyTags, all, seat, seatTags, as, mode, shownAs, terms);
   }
 
-  public Attendee withoutSeat() {
-    return new Attendee(
-        person,
-        agency,
-        agencyTags,
-        posts,
-        Optional.empty(),
-        Set.of(),
-        as,
-        mode,
-        shownAs,
-        SeatTerms.none());
-  }
-
   /** Returns whether the person represents an agency other than the one that owns the seat. */
   public boolean proxyOfAnotherAgency() {
     return terms.agency().isPresent() && !terms.agency().equals(agency);

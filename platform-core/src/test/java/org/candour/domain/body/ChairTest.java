@@ -265,7 +265,10 @@ class ChairTest {
 
       assertTrue(chair.leavesChoice(List.of(director)));
       assertFalse(chair.leavesChoice(List.of(director, head)));
-      assertFalse(chair.mayBeChosen(director.withoutSeat(), List.of(director)));
+      assertFalse(
+          chair.mayBeChosen(
+              RecordCopy.with(director, Map.of("seat", Optional.empty(), "seatTags", Set.of())),
+              List.of(director)));
       assertFalse(chair(new ChairNotSet()).leavesChoice(List.of(director)));
     }
 

@@ -12,10 +12,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.quorum.QuorumVerdict.State;
+import org.candour.engine.RecordCopy;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -46,7 +49,11 @@ class QuorumCountingTest {
 
   @Test
   void not_a_member_whose_seat_does_not_apply_to_the_case() {
-    QuorumVerdict verdict = evaluate(TWO, FIRST, SECOND.withoutSeat());
+    QuorumVerdict verdict =
+        evaluate(
+            TWO,
+            FIRST,
+            RecordCopy.with(SECOND, Map.of("seat", Optional.empty(), "seatTags", Set.of())));
     assertEquals(State.NOT_QUORATE, verdict.state());
     assertEquals("is not a member for this case", verdict.notCounted().get(0).why());
   }

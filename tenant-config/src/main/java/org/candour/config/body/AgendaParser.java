@@ -8,7 +8,6 @@ import org.candour.config.parser.FrameworkParseContext;
 import org.candour.config.parser.KeywordSet;
 import org.candour.config.parser.MonthListParser;
 import org.candour.config.parser.SymbolKind;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.Agenda;
 import org.candour.domain.body.AgendaItem;
@@ -31,7 +30,7 @@ record AgendaParser(FrameworkParseContext context) {
   }
 
   private AgendaItem item(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     Optional<String> open = section.optionalString("public");
     boolean exempt = open.equals(Optional.of("no"));
 

@@ -72,7 +72,7 @@ public record BodyParser(FrameworkParseContext context) {
   }
 
   private BusinessRules business(YamlSection section, YamlSection body) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     QuorumParser quorum = new QuorumParser(context);
     VotingParser voting = voting(body);
     return new BusinessRules(

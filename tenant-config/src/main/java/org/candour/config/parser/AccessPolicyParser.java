@@ -2,7 +2,6 @@ package org.candour.config.parser;
 
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.rule.Rule;
@@ -33,7 +32,7 @@ public record AccessPolicyParser(FrameworkParseContext context) {
   }
 
   private CaseAccessRules.Declaration declaration(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     return new CaseAccessRules.Declaration(
         section.id(),
         section.text("name"),

@@ -1,7 +1,6 @@
 package org.candour.config.parser;
 
 import java.util.List;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.AuditRules;
@@ -33,7 +32,7 @@ record AuditParser(FrameworkParseContext context, Rule ofMatter) {
   }
 
   private AuditRules.Standard question(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     return new AuditRules.Standard(
         new AuditQuestion(
             section.id(),

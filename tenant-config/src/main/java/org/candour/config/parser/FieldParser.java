@@ -87,7 +87,7 @@ record FieldParser(FrameworkParseContext context) {
   }
 
   private GroupSubfield part(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     Field field = single(section.id(), section, KeywordSet.KINDS);
     return new GroupSubfield(field, !section.flag("may be left out", false));
   }

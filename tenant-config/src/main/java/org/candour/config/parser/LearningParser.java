@@ -62,6 +62,6 @@ public record LearningParser(FrameworkParseContext context) {
   }
 
   private void checkId(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
   }
 }

@@ -3,7 +3,6 @@ package org.candour.config.parser;
 import java.util.List;
 import java.util.Optional;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.Paper;
 
@@ -14,7 +13,7 @@ import org.candour.domain.pathway.Paper;
 public record PaperParser(FrameworkParseContext context) {
 
   public Paper paper(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     return new Paper(
         section.id(),
         section.text("name"),

@@ -2,7 +2,6 @@ package org.candour.config.parser;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.ReportPeriod;
@@ -31,7 +30,7 @@ record PeriodReportParser(FrameworkParseContext context) {
   }
 
   private PeriodReportTemplate.Part part(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     return new PeriodReportTemplate.Part(
         section.id(),
         section.text("name"),
@@ -40,7 +39,7 @@ record PeriodReportParser(FrameworkParseContext context) {
   }
 
   private PeriodReportTemplate.Section section(YamlSection section, List<String> reportCounts) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     List<PeriodReportTemplate.Listing> shows =
         section.texts("shows").stream()
             .map(text -> LISTINGS.of(Optional.of(text), context.frameworkErrors()))

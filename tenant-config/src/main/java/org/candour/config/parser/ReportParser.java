@@ -2,7 +2,6 @@ package org.candour.config.parser;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
@@ -26,7 +25,7 @@ record ReportParser(FrameworkParseContext context) {
   }
 
   private ReportTemplate.Section section(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     return new ReportTemplate.Section(
         section.id(),
         section.text("name"),

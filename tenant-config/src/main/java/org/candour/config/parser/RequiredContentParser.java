@@ -32,7 +32,7 @@ record RequiredContentParser(FrameworkParseContext context, Rule rule) {
   }
 
   private PathwayQuestion ask(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     Optional<Criterion> when = new CriterionParser(context).parseOptional(section, "when");
     Field field =
         new Field(

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.error.FrameworkError.Kind;
-import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
@@ -33,7 +32,7 @@ public final class StandingDutiesParser {
   }
 
   private RecurringDuty duty(YamlSection section, Optional<String> body) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     FrequencyParser part = new FrequencyParser(context);
     RecurringDuty duty =
         new RecurringDuty(

@@ -430,7 +430,7 @@ final class StepParser {
   }
 
   private void checkIdentity(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
+    context.names().checkIdFormat(section);
     section.optionalText("event");
   }
 

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
 
 /**
  * The ids that a framework declares, with their display names. They are collected in a first pass,
@@ -171,5 +172,9 @@ public final class SymbolTable {
 
   public List<String> checkAll(SymbolKind kind, List<YamlNode.Text> references) {
     return references.stream().map(reference -> check(kind, reference)).toList();
+  }
+
+  public void checkIdFormat(YamlSection section) {
+    checkIdFormat(new YamlNode.Text(section.location(), section.id()));
   }
 }

@@ -194,7 +194,7 @@ record LearningItemReader(RequestContext request) {
             action ->
                 new LearningItem.Action(
                     action.description().displayText(),
-                    action.ownerIn(request.caller().framework().register()),
+                    action.ownerIn(request.framework().register()),
                     action.state().displayText(),
                     text(action.outcome().or(action::progress).flatMap(ActionStatus.Update::text)),
                     action.latestCheck().map(ActionImpact.Check::result),
@@ -206,7 +206,6 @@ record LearningItemReader(RequestContext request) {
   private List<LearningItem> of(PastReview review) {
     String type =
         request
-            .caller()
             .framework()
             .pathway(review.type())
             .map(ReviewType::name)
@@ -279,7 +278,7 @@ record LearningItemReader(RequestContext request) {
   }
 
   private String agency(String id) {
-    return request.caller().framework().register().agencyName(id);
+    return request.framework().register().agencyName(id);
   }
 
   private static String text(Optional<Value> value) {

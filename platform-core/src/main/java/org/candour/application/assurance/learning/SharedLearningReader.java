@@ -164,7 +164,7 @@ final class SharedLearningReader {
   }
 
   private String name(String agency) {
-    return request.caller().framework().register().agencyName(agency);
+    return request.framework().register().agencyName(agency);
   }
 
   private boolean isOwn(String agency) {

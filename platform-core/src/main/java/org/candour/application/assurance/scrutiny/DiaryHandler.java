@@ -28,7 +28,7 @@ import org.candour.engine.scrutiny.Diary;
 record DiaryHandler(CommandContext context) {
 
   static Optional<ReviewType> type(RequestContext request) {
-    return request.caller().framework().matterTypes().stream()
+    return request.framework().matterTypes().stream()
         .filter(type -> ScrutinyRules.of(type).diary())
         .findFirst();
   }

@@ -162,7 +162,6 @@ record SampledCase(
     }
     Owner.ResolutionContext seats =
         request
-            .caller()
             .framework()
             .seats(request.data().appointments().at(request.now()), loaded.assessment().facts());
     LocalDate day = entry.metadata().happened().day();

@@ -248,7 +248,7 @@ record ScrutinyAudit(
   private String describe(ActionStatus action) {
     return action.description().displayText()
         + " ("
-        + FrameworkNames.agency(request.caller().framework(), action.agency())
+        + FrameworkNames.agency(request.framework(), action.agency())
         + ", "
         + progress(action)
         + ")";

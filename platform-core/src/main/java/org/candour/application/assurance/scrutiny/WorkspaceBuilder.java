@@ -50,7 +50,7 @@ record WorkspaceBuilder(RequestContext request) {
   }
 
   private List<ScrutinyWorkspace.Task> tasks(List<ScrutinyAuditView> audits) {
-    Framework framework = request.caller().framework();
+    Framework framework = request.framework();
     Authority authority = request.authority();
     Set<String> posts = authority.postsOf(request.person());
     Map<String, Optional<BodyView>> bodies = new HashMap<>();

@@ -38,8 +38,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
     }
     Authority authority = request.authority();
     return toViews(
-        new AccessManagementRights(
-                request.caller().framework(), authority, opened.assessment(), person)
+        new AccessManagementRights(request.framework(), authority, opened.assessment(), person)
             .managedAgencies(opened.caseFile()),
         authority.isBusinessUnit(person));
   }
@@ -52,7 +51,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
     Authority authority = request.authority();
     Predicate<String> mayRespond =
         person -> authority.partnershipWidePost(new PersonId(person)).isEmpty();
-    return toViews(request.caller().framework().knownAgencies(), true).stream()
+    return toViews(request.framework().knownAgencies(), true).stream()
         .map(
             agency ->
                 new AgencyRepresentatives(
@@ -95,7 +94,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
             .toList();
     return new AgencyRepresentatives(
         agency,
-        request.caller().framework().register().agencyName(agency),
+        request.framework().register().agencyName(agency),
         toViews(part.people().stream(), part, people)
             .sorted(Comparator.comparing(Representative::contact).reversed().thenComparing(BY_NAME))
             .toList(),
@@ -153,7 +152,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
             new Representative(
                 person.value(),
                 name(person),
-                CapacityFormatter.of(person, request.data(), request.caller().framework(), day),
+                CapacityFormatter.of(person, request.data(), request.framework(), day),
                 part.contact().equals(Optional.of(person)),
                 !people.contains(person) && !InvitedPerson.isProvisional(person),
                 request.caller().inBusinessUnit()

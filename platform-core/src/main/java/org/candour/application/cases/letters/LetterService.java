@@ -9,7 +9,6 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.document.write.pdf.GeneratedPaper;
-import org.candour.domain.time.LondonTime;
 
 /**
  * Generates letters about a case for the full readers of a review. Letters are not stored, but each
@@ -60,7 +59,7 @@ public record LetterService(QueryRunner queries) {
                                             view,
                                             addressee,
                                             LetterheadService.printed(request),
-                                            LondonTime.dayOf(request.now()))
+                                            request.today())
                                         .paper())),
         (request, row, shown) ->
             request.accessLog().logPaper(request.caller(), kind.title(), false, row.id()));

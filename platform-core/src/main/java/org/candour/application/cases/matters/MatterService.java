@@ -142,15 +142,14 @@ public record MatterService(CaseService cases, QueryRunner queries) {
   /** A type that the policy has since dropped keeps its register. */
   public static Map<String, ReviewType> types(RequestContext request) {
     Map<String, ReviewType> types = new LinkedHashMap<>();
-    Stream.concat(
-            Stream.of(request.caller().framework()), request.data().history().versions().stream())
+    Stream.concat(Stream.of(request.framework()), request.data().history().versions().stream())
         .flatMap(framework -> framework.matterTypes().stream())
         .forEach(type -> types.putIfAbsent(type.id(), type));
     return types;
   }
 
   private static boolean isCurrent(RequestContext request, ReviewType type) {
-    return request.caller().framework().matterTypes().stream()
+    return request.framework().matterTypes().stream()
         .anyMatch(current -> current.id().equals(type.id()));
   }
 

@@ -103,7 +103,7 @@ public record PublicReferralReader(RequestContext request, ReferralAccess access
   }
 
   private Framework framework(PublicReferralRow row) {
-    return request.data().history().version(row.framework()).orElse(request.caller().framework());
+    return request.data().history().version(row.framework()).orElse(request.framework());
   }
 
   /** Reads one referral. The caller logs the access. */

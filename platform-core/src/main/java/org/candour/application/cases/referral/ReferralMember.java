@@ -42,7 +42,7 @@ public record ReferralMember(
               return new ReferralMember(
                   person,
                   name,
-                  CapacityFormatter.of(person, request.data(), request.caller().framework(), today),
+                  CapacityFormatter.of(person, request.data(), request.framework(), today),
                   people
                           .everyone()
                           .anyMatch(

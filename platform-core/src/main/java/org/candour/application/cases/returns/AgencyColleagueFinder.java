@@ -13,7 +13,7 @@ record AgencyColleagueFinder(RequestContext request, RequestContext.OpenedCase o
     Authority authority = opened.caseFile().authorityAt(request.now());
     return request.data().names().keySet().stream()
         .map(PersonId::new)
-        .filter(person -> !person.equals(request.caller().user().person()))
+        .filter(person -> !person.equals(request.person()))
         .filter(person -> authority.represents(person, agency) && !authority.isBusinessUnit(person))
         .filter(new AccessRules(opened.caseFile(), opened.assessment())::admitsForAgency)
         .sorted(Comparator.comparing(PersonId::value))

@@ -113,7 +113,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
 
   private static Optional<PendingReturnApproval> waiting(
       RequestContext request, ReturnApprovalRow row) {
-    boolean manager = row.manager().equals(request.caller().user().person());
+    boolean manager = row.manager().equals(request.person());
     boolean handedBack = row.handedBack().isPresent();
     if (manager && handedBack) {
       return Optional.empty();

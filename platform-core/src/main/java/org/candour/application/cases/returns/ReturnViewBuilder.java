@@ -99,7 +99,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     return new ReturnView(
         new CaseViewBuilder(request).ofCase(opened),
         locator,
-        request.caller().framework().register().agencyName(locator.agency()),
+        request.framework().register().agencyName(locator.agency()),
         status,
         status.step().questions().stream().filter(this::appliesToCase).toList(),
         requestMessage(locator),
@@ -136,7 +136,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                     name(row.writer()),
                     name(row.manager()),
                     row.at(),
-                    row.manager().equals(request.caller().user().person()),
+                    row.manager().equals(request.person()),
                     row.answer(),
                     row.handedBack().map(ByteString::utf8)));
   }

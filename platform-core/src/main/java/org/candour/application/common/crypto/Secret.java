@@ -2,7 +2,6 @@ package org.candour.application.common.crypto;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Optional;
@@ -63,11 +62,7 @@ public final class Secret {
 
   /** Returns the SHA-256 hash of the bytes. */
   public static ByteString hash(byte[] bytes) {
-    try {
-      return ByteString.of(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-    }
+    return ByteString.of(bytes).sha256();
   }
 
   @Override

@@ -20,7 +20,7 @@ public record ReferralRetention(RequestContext request) {
         row.decided()
             .filter(decided -> row.state() == PublicReferralRow.State.DECLINED)
             .map(decided -> LondonTime.dayOf(decided.at())),
-        request.caller().framework().retention().ofCase(List.of()),
+        request.framework().retention().ofCase(List.of()),
         hold(ReferralSource.of(request), row),
         Optional.empty(),
         List.of());

@@ -114,9 +114,7 @@ public record CaseListings(RequestContext request) {
       return scope;
     }
     int maximum =
-        request.caller().framework().access().declarations().isEmpty()
-            ? FEW_CASES + 1
-            : Integer.MAX_VALUE;
+        request.framework().access().declarations().isEmpty() ? FEW_CASES + 1 : Integer.MAX_VALUE;
     List<String> ids = candidates.apply(maximum);
     return ids.size() == maximum ? scope : narrow(scope, of(ids).values());
   }

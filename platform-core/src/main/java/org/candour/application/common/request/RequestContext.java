@@ -10,6 +10,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.domain.body.Body;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Reason;
@@ -60,6 +61,16 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
   /** Returns who holds each role now, outside any case. */
   public Owner.ResolutionContext seats() {
     return caller.framework().seats(data.appointments().at(now), Facts.none());
+  }
+
+  /** Returns the policy that is in force. */
+  public Framework framework() {
+    return caller.framework();
+  }
+
+  /** Returns the ids of the cases that are closed to the caller. */
+  public List<String> closedCases() {
+    return tx.parties().casesExcluding(partnership(), person());
   }
 
   public <R> R repository(Class<R> type) {

@@ -72,8 +72,7 @@ public record VisibleHistory(RequestContext request) {
     if (reviews.stream().allMatch(review -> review.continuedIn().isEmpty())) {
       return reviews;
     }
-    Set<String> conflicts =
-        Set.copyOf(request.tx().parties().casesExcluding(request.partnership(), request.person()));
+    Set<String> conflicts = Set.copyOf(request.closedCases());
     return reviews.stream()
         .filter(
             review -> review.continuedIn().map(LiveCase::id).filter(conflicts::contains).isEmpty())

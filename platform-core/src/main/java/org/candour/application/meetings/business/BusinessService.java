@@ -99,7 +99,7 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
   private static List<ActionOwner> actionOwners(RequestContext request) {
     Authority authority = new BusinessViewBuilder(request).authority();
     List<ActionOwner> owners = new ArrayList<>();
-    for (Agency agency : request.caller().framework().agencies().values()) {
+    for (Agency agency : request.framework().agencies().values()) {
       owners.add(new ActionOwner(agency.id(), agency.name(), Optional.empty(), agency.name()));
       authority
           .people()

@@ -137,7 +137,7 @@ public record BusinessViewBuilder(RequestContext request) {
                     matter.reference().orElse(""),
                     action.action(),
                     action.description().displayText(),
-                    FrameworkNames.agency(request.caller().framework(), action.agency())
+                    FrameworkNames.agency(request.framework(), action.agency())
                         + action
                             .person()
                             .map(person -> ", " + request.data().nameOf(person))

@@ -115,8 +115,7 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
         .map(
             latest ->
                 new Passed(
-                    new HandoverContent(
-                            latest, loaded.journal().entries(), request.caller().framework())
+                    new HandoverContent(latest, loaded.journal().entries(), request.framework())
                         .sections(),
                     latest.entry().entry().metadata().recorded()))
         .orElse(new Passed(List.of(WITHDRAWN), request.now()));

@@ -41,7 +41,7 @@ public record UpcomingBusiness(
       List<ItemContent> content) {}
 
   static Optional<UpcomingBusiness> of(RequestContext request, String body) {
-    return Optional.ofNullable(request.caller().framework().bodies().get(body))
+    return Optional.ofNullable(request.framework().bodies().get(body))
         .map(rules -> of(request, rules));
   }
 

@@ -193,7 +193,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
             .isHeldBy(
                 request.person(),
                 authority.day(),
-                authority.seats(request.caller().framework(), loaded.assessment().facts()));
+                authority.seats(request.framework(), loaded.assessment().facts()));
     CommandOptions options =
         new CommandOptions(
                 owns ? EntryBasis.ACT : EntryBasis.REPORT,

@@ -122,7 +122,7 @@ record ReferrerFinder(RequestContext request) {
             entry ->
                 ReferrerListing.organisationOf(
                     request.data().directory(),
-                    request.caller().framework(),
+                    request.framework(),
                     entry.event() instanceof ReviewOpened opened
                         ? opened.agency()
                         : ((ReferralAdded) entry.event()).agency(),

@@ -18,9 +18,7 @@ final class AccessibleCaseFilter {
   static Predicate<String> of(RequestContext request) {
     AccessScope scope = AccessScope.of(request.accessProfile());
     if (scope.everyCase()) {
-      Set<String> closed =
-          Set.copyOf(
-              request.tx().parties().casesExcluding(request.partnership(), request.person()));
+      Set<String> closed = Set.copyOf(request.closedCases());
       return id -> !closed.contains(id);
     }
     Set<String> open = new HashSet<>();

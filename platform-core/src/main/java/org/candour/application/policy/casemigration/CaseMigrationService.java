@@ -80,7 +80,7 @@ public record CaseMigrationService(
     if (request.data().history().version(version).isEmpty()) {
       throw RollbackException.notFound("framework");
     }
-    if (request.caller().framework().version() != version) {
+    if (request.framework().version() != version) {
       throw RollbackException.refused(
           Reason.integrity("version", "Version " + version + " is not in force today.")
               .withRemedy("Move the cases on or after the date it takes effect."));

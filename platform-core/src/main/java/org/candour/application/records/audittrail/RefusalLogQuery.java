@@ -98,7 +98,7 @@ record RefusalLogQuery(RequestContext request) {
 
   /** Resolves a rule by its id, which is stable across versions. */
   private RefusedCommandView.ViolatedRule rule(String id) {
-    Optional<Rule> today = Optional.ofNullable(request.caller().framework().rules().get(id));
+    Optional<Rule> today = Optional.ofNullable(request.framework().rules().get(id));
     return new RefusedCommandView.ViolatedRule(
         id,
         today.or(

@@ -137,8 +137,7 @@ public final class Copies {
   public Copies includingReferrals() {
     if (words.hasFullNames()) {
       Facts facts = request.load(row).assessment().facts();
-      Family family =
-          Family.of(ownJournal, Instant.MAX).withFacts(facts, request.caller().framework());
+      Family family = Family.of(ownJournal, Instant.MAX).withFacts(facts, request.framework());
       var found = new ReferralCopies(request, fileTexts, words, words.peopleIn(family));
       listed.addAll(found.listed());
       referrals = Optional.of(found);

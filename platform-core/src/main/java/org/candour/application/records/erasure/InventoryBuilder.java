@@ -198,7 +198,7 @@ record InventoryBuilder(RequestContext request) {
         new StoredData.Item(
             String.join(".", "return", draft.review(), draft.step(), draft.agency()),
             Optional.empty(),
-            "Draft return: " + FrameworkNames.agency(request.caller().framework(), draft.agency()),
+            "Draft return: " + FrameworkNames.agency(request.framework(), draft.agency()),
             "Not sent, for “"
                 + step.map(Step::name).orElse(draft.step())
                 + "”."
@@ -292,7 +292,7 @@ record InventoryBuilder(RequestContext request) {
 
   private String bodyLabel(JournalEvent event, String field) {
     if (event instanceof DutyEvent.DutyDone done) {
-      RecurringDuty duty = request.caller().framework().duties().get(done.duty());
+      RecurringDuty duty = request.framework().duties().get(done.duty());
       return (duty == null ? humanise(done.duty()) : duty.name()) + ": " + fieldName(field);
     }
     if (event instanceof ErasureEvent.ValuesErased) {
@@ -313,7 +313,7 @@ record InventoryBuilder(RequestContext request) {
     List<JournalEntry> journal = PartnershipJournal.of(request).journal().entries();
     PartnershipEntryFormatter formatter =
         new PartnershipEntryFormatter(
-            request.caller().framework(),
+            request.framework(),
             Engine.roster(journal, Instant.MAX),
             request.data().names(),
             journal);
@@ -426,7 +426,7 @@ record InventoryBuilder(RequestContext request) {
   private String agencyOf(JournalEntry entry) {
     return entry.event() instanceof StepDone done
         ? done.agency()
-            .map(agency -> " (" + FrameworkNames.agency(request.caller().framework(), agency) + ")")
+            .map(agency -> " (" + FrameworkNames.agency(request.framework(), agency) + ")")
             .orElse("")
         : "";
   }

@@ -84,7 +84,7 @@ public record PrivacyNoticeService(CommandRunner runner, QueryRunner queries) {
 
   private static PrivacyNotice notice(
       RequestContext request, PartnershipData.StoredJournal stored) {
-    return notice(PartnershipJournal.of(request), stored, request.caller().framework());
+    return notice(PartnershipJournal.of(request), stored, request.framework());
   }
 
   private static PrivacyNotice notice(

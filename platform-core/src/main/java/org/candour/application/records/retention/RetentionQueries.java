@@ -55,7 +55,7 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
       Map.of(RetentionEvent.REASON, new Value.Text("The retention period has ended."));
 
   RetentionRules retention() {
-    return request.caller().framework().retention();
+    return request.framework().retention();
   }
 
   LocalDate today() {

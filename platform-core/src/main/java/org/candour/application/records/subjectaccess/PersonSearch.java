@@ -184,7 +184,7 @@ record PersonSearch(
             .sorted(NameComparator.UK)
             .toList(),
         request.repository(SearchRepository.class).agenciesWithDrafts(partnership, scope).stream()
-            .map(request.caller().framework().register()::agencyName)
+            .map(request.framework().register()::agencyName)
             .sorted(NameComparator.UK)
             .toList());
   }

@@ -123,9 +123,7 @@ public record BoardOverviewService(QueryRunner queries) {
           RequestContext request = query.request();
           ReviewSummaries summaries = readFor(request, query.currentYear());
           return themes(
-              request,
-              summaries,
-              Figures.of(request.caller().framework(), summaries, query.currentYear()));
+              request, summaries, Figures.of(request.framework(), summaries, query.currentYear()));
         });
   }
 
@@ -185,7 +183,7 @@ public record BoardOverviewService(QueryRunner queries) {
   }
 
   private static BoardOverview overview(RequestContext request, ReportPeriod year) {
-    Framework framework = request.caller().framework();
+    Framework framework = request.framework();
     FigureQuery query = new FigureQuery(request);
     ReviewSummaries summaries = readFor(request, year);
     Figures figures = Figures.of(framework, summaries, year);

@@ -86,7 +86,7 @@ record BoardPaper(RequestContext request) {
   }
 
   private Optional<MeetingRow> nextMeeting() {
-    Set<String> boards = Boards.of(request.caller().framework());
+    Set<String> boards = Boards.of(request.framework());
     return request
         .tx()
         .meetings()
@@ -102,7 +102,7 @@ record BoardPaper(RequestContext request) {
 
   /** The chair heads the board, approves in its place, or is the independent chair. */
   private Optional<String> chairTitle() {
-    Framework framework = request.caller().framework();
+    Framework framework = request.framework();
     Owner.ResolutionContext seats = request.seats();
     return Boards.of(framework).stream()
         .sorted()

@@ -288,6 +288,6 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
   }
 
   private Framework framework() {
-    return request.caller().framework();
+    return request.framework();
   }
 }

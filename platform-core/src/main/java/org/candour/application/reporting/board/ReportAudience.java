@@ -30,7 +30,7 @@ record ReportAudience(RequestContext request, ReviewType report, Set<String> clo
   static ReportAudience of(RequestContext request, ReviewType report) {
     Authority authority =
         Authority.at(request.now(), request.data().history(), request.data().appointments());
-    Owner.ResolutionContext seats = authority.seats(request.caller().framework(), Facts.none());
+    Owner.ResolutionContext seats = authority.seats(request.framework(), Facts.none());
     return new ReportAudience(
         request,
         report,
@@ -97,7 +97,7 @@ record ReportAudience(RequestContext request, ReviewType report, Set<String> clo
 
   private boolean isDutyToSendIt(LateItem item) {
     return item.kind() == LateItem.Kind.RECURRING_TASK
-        && Optional.ofNullable(request.caller().framework().duties().get(item.id()))
+        && Optional.ofNullable(request.framework().duties().get(item.id()))
             .flatMap(RecurringDuty::opens)
             .equals(Optional.of(report.id()));
   }

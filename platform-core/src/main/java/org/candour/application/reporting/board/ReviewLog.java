@@ -121,7 +121,7 @@ public record ReviewLog(
                     !review.received().isAfter(year.last())
                         && review.ended().filter(year.first()::isAfter).isEmpty())
             .toList();
-    Figures figures = Figures.of(request.caller().framework(), summaries, year);
+    Figures figures = Figures.of(request.framework(), summaries, year);
     List<Entry> entries =
         all.stream()
             .filter(summaries::canSee)

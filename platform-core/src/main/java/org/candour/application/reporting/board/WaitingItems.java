@@ -44,11 +44,11 @@ final class WaitingItems {
     this.request = request;
     this.summaries = summaries;
     this.isWanted = isWanted;
-    framework = request.caller().framework();
+    framework = request.framework();
   }
 
   static WaitingItems forReader(RequestContext request, ReviewSummaries summaries) {
-    Framework framework = request.caller().framework();
+    Framework framework = request.framework();
     Owner.ResolutionContext seats = request.seats();
     Set<String> boards =
         request.caller().canSeeAccessLog() || new BoardPaper(request).takesChairText()

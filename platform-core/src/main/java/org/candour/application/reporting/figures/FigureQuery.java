@@ -20,11 +20,11 @@ public record FigureQuery(RequestContext request) {
 
   /** Returns the current year of the annual report. */
   public ReportPeriod currentYear() {
-    return Figures.yearOf(request.caller().framework(), request.today());
+    return Figures.yearOf(request.framework(), request.today());
   }
 
   private Figures thisYear(ReviewSummaries summaries) {
-    return Figures.of(request.caller().framework(), summaries, currentYear());
+    return Figures.of(request.framework(), summaries, currentYear());
   }
 
   public List<CountedRow> overdueActions() {

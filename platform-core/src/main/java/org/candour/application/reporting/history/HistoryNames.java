@@ -8,8 +8,7 @@ import org.candour.domain.learning.Themes;
 /** Turns the ids in imported history into the policy's names. */
 public record HistoryNames(Framework framework, Themes allThemes) {
   static HistoryNames of(RequestContext request) {
-    return new HistoryNames(
-        request.caller().framework(), request.data().history().themes(request.today()));
+    return new HistoryNames(request.framework(), request.data().history().themes(request.today()));
   }
 
   /** Returns an agency's name; empty for an action that no one agency owns. */

@@ -24,7 +24,7 @@ public record PastReviewView(
     LocalDate today) {
 
   static PastReviewView of(RequestContext request, PastReview review) {
-    Framework framework = request.caller().framework();
+    Framework framework = request.framework();
     return new PastReviewView(
         review,
         new PastReviewSummariser(request.data()).summarise(review),

@@ -26,7 +26,6 @@ public final class ActionOwnership {
   public static boolean isLogOf(String body, ReviewSummary holder, RequestContext request) {
     if (holder.imported()
         || request
-            .caller()
             .framework()
             .pathway(holder.type())
             .flatMap(ReviewType::matter)

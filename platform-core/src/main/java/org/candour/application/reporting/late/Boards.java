@@ -81,7 +81,7 @@ public final class Boards {
    * paper. If there are several boards, each must have met.
    */
   static Optional<LocalDate> lastMeeting(RequestContext request) {
-    return of(request.caller().framework()).stream()
+    return of(request.framework()).stream()
         .map(body -> lastMeeting(request, body).orElse(LocalDate.MIN))
         .min(Comparator.naturalOrder())
         .filter(LocalDate.MIN::isBefore);

@@ -57,7 +57,7 @@ record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing 
     return List.of(
         new LateTask(
             review.imported() ? "past reviews" : review.typeName() + " " + review.reference(),
-            ActionOwnership.name(action, request.caller().framework().register()),
+            ActionOwnership.name(action, request.framework().register()),
             action.dates().map(DueDates::first),
             action.dates(),
             false,

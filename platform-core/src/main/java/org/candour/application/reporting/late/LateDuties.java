@@ -18,7 +18,7 @@ import org.candour.engine.summary.OwedTask;
 record LateDuties(RequestContext request) {
 
   Stream<SingleTask> all() {
-    Framework framework = request.caller().framework();
+    Framework framework = request.framework();
     List<DueRow> passed =
         DueDuty.rows(request).stream().filter(row -> !request.now().isBefore(row.dueAt())).toList();
     return Stream.concat(

@@ -140,8 +140,7 @@ public record LateListQuery(RequestContext request) {
               for (ReviewSummary review : summary.reviews()) {
                 boolean ownBusiness =
                     group
-                        .filter(
-                            body -> Boards.isOpenedBy(body, review, request.caller().framework()))
+                        .filter(body -> Boards.isOpenedBy(body, review, request.framework()))
                         .isPresent();
                 LateReview.of(
                         review,

@@ -34,7 +34,7 @@ public record LateTask(
     Standing standing = standingOf(timing, request.now()).orElse(Standing.DELAYED);
     return new LateTask(
         task.name(),
-        task.owner().nameIn(request.caller().framework()),
+        task.owner().nameIn(request.framework()),
         Optional.of(timing.first()),
         timing.dates(),
         timing.kind() == OwedTask.Kind.TARGET,

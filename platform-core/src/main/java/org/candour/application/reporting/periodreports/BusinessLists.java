@@ -34,7 +34,7 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
   private static final String AUDIT = "audit";
 
   ReportTable training() {
-    Framework framework = draft.request.caller().framework();
+    Framework framework = draft.request.framework();
     TableDraft table =
         table("training", "Training")
             .columns("Course", "Participants", "Answers to the follow-up survey");

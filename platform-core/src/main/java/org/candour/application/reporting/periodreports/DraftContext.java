@@ -47,7 +47,7 @@ final class DraftContext {
     this.period = period;
     this.today = today;
     this.purpose = purpose;
-    figures = Figures.of(request.caller().framework(), today, period);
+    figures = Figures.of(request.framework(), today, period);
     blind = purpose != DraftPurpose.RELEASE && new ReviewSummaryQuery(request).isAuditingBlind();
     quotations = new CaseQuotations(request, today, purpose);
   }
@@ -126,7 +126,6 @@ final class DraftContext {
   /** Names an action's owner. A named school or surgery could lead a reader to the person. */
   String owner(CountedRow row) {
     return request
-        .caller()
         .framework()
         .register()
         .agency(row.action().orElseThrow().agency())

@@ -81,7 +81,7 @@ record LocatedReport(
                           Optional.of(new Matter(row, loaded, status)))));
     }
     LocalDate today = request.today();
-    Optional<ReviewType> type = request.caller().framework().pathway(typeId);
+    Optional<ReviewType> type = request.framework().pathway(typeId);
     Optional<PeriodReportTemplate> template = type.flatMap(PeriodReportTemplate::of);
     if (template.isPresent()) {
       for (ReportPeriod period : periods.apply(template.get()).toList()) {
@@ -161,7 +161,7 @@ record LocatedReport(
 
   boolean heldAt(PersonId person, Owner owner, Instant time) {
     Owner.ResolutionContext seats =
-        request.caller().framework().seats(request.data().appointments().at(time), Facts.none());
+        request.framework().seats(request.data().appointments().at(time), Facts.none());
     return owner.isHeldBy(person, LondonTime.dayOf(time), seats);
   }
 
@@ -197,8 +197,7 @@ record LocatedReport(
         .filter(
             section ->
                 section.isForScrutineer(
-                    request.caller().framework().scrutinyPosts(),
-                    request.caller().framework().matterTypes()))
+                    request.framework().scrutinyPosts(), request.framework().matterTypes()))
         .isPresent();
   }
 

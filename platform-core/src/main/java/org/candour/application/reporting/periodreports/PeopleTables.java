@@ -82,7 +82,7 @@ record PeopleTables(DraftContext draft, PeriodReportTemplate.Section section) {
 
   /** Counts the answers to a coded question by the day on which they were given. */
   ReportTable answers(String question) {
-    for (ReviewType type : draft.request.caller().framework().reviews().values()) {
+    for (ReviewType type : draft.request.framework().reviews().values()) {
       Optional<Field> field =
           type.questions().filter(asked -> asked.id().equals(question)).findFirst();
       if (section.covers(type.id()) && field.isPresent()) {

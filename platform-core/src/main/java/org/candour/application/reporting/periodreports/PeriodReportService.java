@@ -80,7 +80,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
         template ->
             Stream.iterate(template.periodContaining(today), ReportPeriod::previous)
                 .limit(LISTED_PERIODS);
-    return request.caller().framework().matterTypes().stream()
+    return request.framework().matterTypes().stream()
         .filter(type -> PeriodReportTemplate.of(type).isPresent())
         .sorted(
             Comparator.comparing(type -> PeriodReportTemplate.of(type).orElseThrow(), largestFirst))

@@ -29,13 +29,7 @@ record RegisterTables(DraftContext draft, PeriodReportTemplate.Section section) 
 
   List<ReportTable> of(String typeId) {
     ReviewType type =
-        draft
-            .request
-            .caller()
-            .framework()
-            .pathway(typeId)
-            .filter(ReviewType::isMatter)
-            .orElse(null);
+        draft.request.framework().pathway(typeId).filter(ReviewType::isMatter).orElse(null);
     if (type == null) {
       return List.of(
           new TableDraft(draft, section, typeId, Sentence.ofId(typeId))

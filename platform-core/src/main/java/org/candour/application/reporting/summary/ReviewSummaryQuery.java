@@ -83,8 +83,7 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   /** Returns the ids of the cases that are closed to the caller. */
   public Set<String> conflicts() {
-    return Set.copyOf(
-        request.tx().parties().casesExcluding(request.partnership(), request.person()));
+    return Set.copyOf(request.closedCases());
   }
 
   /**
@@ -223,7 +222,7 @@ public record ReviewSummaryQuery(RequestContext request) {
         || summary
             .declared()
             .getOrDefault(request.person().value(), Set.of())
-            .containsAll(request.caller().framework().access().declarations().keySet());
+            .containsAll(request.framework().access().declarations().keySet());
   }
 
   private HistoryRepository history() {

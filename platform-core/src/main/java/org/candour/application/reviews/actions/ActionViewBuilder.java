@@ -39,7 +39,7 @@ record ActionViewBuilder(RequestContext request) {
             .isPresent(),
         seen.whole(),
         action,
-        action.ownerIn(request.caller().framework().register()),
+        action.ownerIn(request.framework().register()),
         action.state().isOpen() ? owners().assignee(action) : action.person(),
         action
             .recommendation()

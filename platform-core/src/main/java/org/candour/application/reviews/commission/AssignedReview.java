@@ -44,7 +44,7 @@ public record AssignedReview(
 
   static List<AssignedReview> all(RequestContext request) {
     Authority authority = request.authority();
-    Register register = request.caller().framework().register();
+    Register register = request.framework().register();
     if (authority.appointments().heldBy(request.person(), authority.day()).stream()
         .noneMatch(appointment -> register.isPerReview(appointment.holding()))) {
       return List.of();

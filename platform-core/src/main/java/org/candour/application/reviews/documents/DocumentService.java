@@ -154,7 +154,7 @@ public record DocumentService(
 
   /** A version that has yet to come into force is not found. */
   private static Optional<Framework> framework(RequestContext request, Optional<Integer> version) {
-    Framework current = request.caller().framework();
+    Framework current = request.framework();
     if (version.isEmpty()) {
       return Optional.of(current);
     }

@@ -152,15 +152,14 @@ public record LetterheadService(QueryRunner queries) {
   public static Letterhead printed(RequestContext request) {
     LetterheadRow row = stored(request);
     return new Letterhead(
-        request.caller().framework().name(),
+        request.framework().name(),
         contact(row),
         row.hasLogo() ? Optional.of(Logo.ofStored(row.logo().array())) : Optional.empty());
   }
 
   /** Returns the letterhead's words. */
   public static List<String> texts(RequestContext request) {
-    return Stream.concat(
-            Stream.of(request.caller().framework().name()), contact(stored(request)).stream())
+    return Stream.concat(Stream.of(request.framework().name()), contact(stored(request)).stream())
         .toList();
   }
 

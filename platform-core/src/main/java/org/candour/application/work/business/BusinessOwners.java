@@ -20,8 +20,7 @@ import org.candour.engine.validation.Authority;
 /** Says which group each kind of business belongs to, and who does its work today. */
 record BusinessOwners(Framework framework, Authority authority, Map<String, String> names) {
   static BusinessOwners of(RequestContext request) {
-    return new BusinessOwners(
-        request.caller().framework(), request.authority(), request.data().names());
+    return new BusinessOwners(request.framework(), request.authority(), request.data().names());
   }
 
   Stream<BusinessGroup> bodies() {

@@ -169,7 +169,7 @@ record AdministrationTasks(
         SetupTaskService.begun(request).stream()
             .flatMap(
                 setup ->
-                    cache.texts().rulesToConfirm(request.caller().framework()).stream()
+                    cache.texts().rulesToConfirm(request.framework()).stream()
                         .map(
                             rule ->
                                 SetupTaskState.sentenceHash(rule.text(), rule.assumed().orElse("")))

@@ -40,8 +40,7 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
             person ->
                 new BusinessUnitContact(
                     data.nameOf(person),
-                    CapacityFormatter.of(
-                        person, data, request.caller().framework(), request.today()),
+                    CapacityFormatter.of(person, data, request.framework(), request.today()),
                     data.telephone(person)));
   }
 }

@@ -162,7 +162,7 @@ record HomeQuery(
         && !withRows.contains(HomeList.IMPORTED_HISTORY)) {
       return List.of();
     }
-    Register register = request.caller().framework().register();
+    Register register = request.framework().register();
     Map<String, List<CountedRow>> byAgency =
         new FigureQuery(request)
             .overdueActions().stream()

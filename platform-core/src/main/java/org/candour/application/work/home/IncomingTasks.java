@@ -137,7 +137,6 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
             referral ->
                 new WorkListQueries(request).typeName(referral.type())
                     + request
-                        .caller()
                         .framework()
                         .register()
                         .agency(referral.agency())

@@ -45,7 +45,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   /** Returns the overdue reviews, then the delayed ones, then others by due date, without tasks. */
   LiveReviews worstFirst(Set<String> overdue) {
     PartnershipId partnership = request().partnership();
-    ProgressRepository progress = request().tx().repository(ProgressRepository.class);
+    ProgressRepository progress = request().repository(ProgressRepository.class);
     AccessScope live =
         request().listings().narrow(to, limit -> progress.casesIn(partnership, LIVE, limit));
     List<SummaryRepository.ReviewKey> all =
@@ -76,7 +76,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   LiveReviews find(Instant calendarEnd) {
     PartnershipId partnership = request().partnership();
     Instant now = request().now();
-    ProgressRepository progress = request().tx().repository(ProgressRepository.class);
+    ProgressRepository progress = request().repository(ProgressRepository.class);
     int maximum = to.everyCase() ? ROWS : FEW_ROWS;
     AccessScope live =
         request().listings().narrow(to, limit -> progress.casesIn(partnership, LIVE, limit));
@@ -101,7 +101,6 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         total,
         clocks.passed(),
         request()
-            .tx()
             .repository(TaskRepository.class)
             .countOverdueReturns(partnership, to, now, LiveReviews.ALERT_CAP + 1L),
         clocks.ending().stream().flatMap(this::limit).toList(),

@@ -54,8 +54,7 @@ public record RestoreTaskService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static RestoreTask task(RequestContext request, LostPeriod period) {
-    List<String> excluded =
-        request.tx().parties().casesExcluding(request.partnership(), request.person());
+    List<String> excluded = request.closedCases();
     List<String> closed =
         request.tx().cases().byIds(request.partnership(), excluded).stream()
             .map(CaseRow::reference)

@@ -51,7 +51,7 @@ record UnassignedWorkQuery(RequestContext request) {
   }
 
   private Framework framework() {
-    return request.caller().framework();
+    return request.framework();
   }
 
   private List<String> vacant(Appointments appointments, LocalDate day) {

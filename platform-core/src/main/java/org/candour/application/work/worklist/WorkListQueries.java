@@ -127,7 +127,7 @@ public record WorkListQueries(RequestContext request) {
 
   /** Returns the name of a review type, or its id if the framework in force lacks it. */
   public String typeName(String id) {
-    return Optional.ofNullable(request.caller().framework().reviews().get(id))
+    return Optional.ofNullable(request.framework().reviews().get(id))
         .map(ReviewType::name)
         .orElse(id.equals(JournalWriter.NO_REVIEW) ? "No review started" : id);
   }

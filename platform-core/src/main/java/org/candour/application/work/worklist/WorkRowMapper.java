@@ -49,8 +49,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
   static OwnerVacancyCheck responsible(
       RequestContext request, Appointments appointments, Instant moment) {
     Authority then = Authority.at(moment, request.data().history(), appointments);
-    return new OwnerVacancyCheck(
-        then.seats(request.caller().framework(), Facts.none()), then.day());
+    return new OwnerVacancyCheck(then.seats(request.framework(), Facts.none()), then.day());
   }
 
   /**
@@ -210,7 +209,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
     String bodyName = request.bodyName(body);
     return new ListRows.WorkRow(
         "",
-        body.equals(BodyFile.NO_BODY) ? request.caller().framework().name() : bodyName,
+        body.equals(BodyFile.NO_BODY) ? request.framework().name() : bodyName,
         duty.map(RecurringDuty::taskName).orElse("Book a meeting of the " + bodyName),
         row.rule(),
         duty.map(d -> d.owner().name()).orElse(bodyName),
@@ -232,8 +231,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
 
   private Optional<String> agencyName(String owes) {
     return owes.startsWith("agency:")
-        ? Optional.of(
-            request.caller().framework().register().agencyName(owes.substring("agency:".length())))
+        ? Optional.of(request.framework().register().agencyName(owes.substring("agency:".length())))
         : Optional.empty();
   }
 
