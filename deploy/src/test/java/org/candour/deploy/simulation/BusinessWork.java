@@ -30,6 +30,7 @@ import org.candour.engine.tasks.Task;
 /** Holds the courses and agrees the money that a report counts, and tallies them. */
 record BusinessWork(World world) {
   static final String TRAINING = "training";
+  static final String PLANNED_COURSE = "A planned course";
 
   private static final String REVIEW = "review-1";
   private static final int PARTICIPANTS = 8;
@@ -52,9 +53,13 @@ record BusinessWork(World world) {
   }
 
   private String open(ReviewType type, LocalDate day) {
+    return open(type, day, type.name());
+  }
+
+  private String open(ReviewType type, LocalDate day, String title) {
     Map<String, Value> answers =
         new Answers(world.dice(), day).to(type.referral().questions(), "", Facts.none());
-    answers.put(MatterType.TITLE, new Value.Text(type.name()));
+    answers.put(MatterType.TITLE, new Value.Text(title));
     return Attempts.submit(
             options ->
                 world.casework().matters().open(world.manager(), type.id(), answers, options))
@@ -68,7 +73,7 @@ record BusinessWork(World world) {
         .filter(field -> field.kind() == FieldKind.DAY)
         .allMatch(Field::allowsFuture)) {
       // A course that is only planned does not count.
-      open(type, world.clock().today().plusYears(2));
+      open(type, world.clock().today().plusYears(2), PLANNED_COURSE);
     }
     // Its survey is not due until months afterwards.
     LocalDate held = world.clock().today().minusMonths(4);

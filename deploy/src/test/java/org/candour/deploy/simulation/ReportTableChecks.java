@@ -248,10 +248,13 @@ record ReportTableChecks(
         reading.reviews(measure).map(milestone).map(ReportPeriod::monthOf));
   }
 
+  /** A course that is played like any other review has no participants, and is not tallied. */
   private void training() {
     reading.expectEqual(
         table.title(),
         rows().stream()
+            .filter(
+                row -> !row.get(1).equals("0") || row.get(0).equals(BusinessWork.PLANNED_COURSE))
             .flatMap(
                 row ->
                     Pattern.compile("(?<=^|: )\\d+")
