@@ -16,6 +16,7 @@ import org.candour.domain.criteria.Finding;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.PolicyGap;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
@@ -103,11 +104,11 @@ public record ReviewStatus(
   }
 
   public ReviewStatus lackingReportAt(Set<String> recorded) {
-    return with(steps, offers, recorded);
+    return with(tests, steps, offers, recorded);
   }
 
   public ReviewStatus withOffers(List<Offer> offers) {
-    return with(steps, offers, withoutReport);
+    return with(tests, steps, offers, withoutReport);
   }
 
   /** Returns a copy that notes deadlines whose responsible role is vacant. */
@@ -199,10 +200,14 @@ public record ReviewStatus(
   }
 
   public ReviewStatus with(List<StepStatus> steps) {
-    return with(steps, offers, withoutReport);
+    return with(tests, steps, offers, withoutReport);
   }
 
-  private ReviewStatus with(List<StepStatus> steps, List<Offer> offers, Set<String> withoutReport) {
+  private ReviewStatus with(
+      List<TestReport> tests,
+      List<StepStatus> steps,
+      List<Offer> offers,
+      Set<String> withoutReport) {
     return new ReviewStatus(
         review,
         type,
@@ -223,23 +228,16 @@ public record ReviewStatus(
   }
 
   ReviewStatus testedOn(Facts facts) {
-    return new ReviewStatus(
-        review,
-        type,
-        version,
-        opened,
-        agency,
-        tests(type, facts),
-        steps,
-        offers,
-        closed,
-        ended,
-        prohibited,
-        namedOn,
-        withoutReport,
-        delays,
-        former,
-        heldOpenBy);
+    return with(tests(type, facts), steps, offers, withoutReport);
+  }
+
+  /** Returns the steps that send its report, if it has one. */
+  public Stream<StepStatus> sendingSteps() {
+    return type.report().stream().flatMap(this::stepsSending);
+  }
+
+  public Stream<StepStatus> stepsSending(ReportTemplate report) {
+    return report.sentAt().stream().flatMap(id -> step(id).stream());
   }
 
   public Optional<StepStatus> step(String id) {

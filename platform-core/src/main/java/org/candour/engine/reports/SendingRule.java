@@ -131,8 +131,8 @@ public final class SendingRule {
    * target.
    */
   public static Optional<LocalDate> dueDate(ReviewStatus review, ReportTemplate template) {
-    return template.sentAt().stream()
-        .flatMap(id -> review.step(id).stream())
+    return review
+        .stepsSending(template)
         .flatMap(step -> step.due().stream())
         .filter(StepDeadline::isOpen)
         .filter(deadline -> deadline.dueBefore().isPresent())
@@ -143,9 +143,7 @@ public final class SendingRule {
 
   /** Whether the report went out before the review was added to the service. */
   public static boolean wasSentOutside(ReviewStatus review, ReportTemplate template) {
-    return template.sentAt().stream()
-        .flatMap(id -> review.step(id).stream())
-        .anyMatch(StepStatus::doneOutside);
+    return review.stepsSending(template).anyMatch(StepStatus::doneOutside);
   }
 
   /** Whether a step was recorded without its report, which is now signed off and has yet to go. */

@@ -257,9 +257,24 @@ public record ReviewSummary(
   }
 
   public ReviewSummary withReference(String other) {
+    return with(other, received, actions);
+  }
+
+  /** A log that takes over older actions dates from the first of them, so that they still count. */
+  public ReviewSummary withActions(List<ActionSummary> others) {
+    LocalDate first =
+        others.stream()
+            .map(ActionSummary::agreed)
+            .filter(day -> kind == Kind.MATTER && day.isBefore(received))
+            .min(LocalDate::compareTo)
+            .orElse(received);
+    return with(reference, first, others);
+  }
+
+  private ReviewSummary with(String reference, LocalDate received, List<ActionSummary> actions) {
     return new ReviewSummary(
         subject,
-        other,
+        reference,
         review,
         kind,
         type,
@@ -274,36 +289,6 @@ public record ReviewSummary(
         position,
         recommendations,
         actions,
-        conduct,
-        route,
-        delays);
-  }
-
-  /** A log that takes over older actions dates from the first of them, so that they still count. */
-  public ReviewSummary withActions(List<ActionSummary> others) {
-    return new ReviewSummary(
-        subject,
-        reference,
-        review,
-        kind,
-        type,
-        typeName,
-        concept,
-        kind == Kind.MATTER
-            ? others.stream()
-                .map(ActionSummary::agreed)
-                .filter(received::isAfter)
-                .min(LocalDate::compareTo)
-                .orElse(received)
-            : received,
-        decision,
-        limit,
-        signedOff,
-        published,
-        ended,
-        position,
-        recommendations,
-        others,
         conduct,
         route,
         delays);

@@ -80,11 +80,7 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
 
   /** Recording a report as sent does not end the task of preparing and sending it. */
   private Optional<Task> missingReport(ReviewStatus review) {
-    List<StepStatus> sending =
-        review.type().report().stream()
-            .flatMap(report -> report.sentAt().stream())
-            .flatMap(id -> review.step(id).stream())
-            .toList();
+    List<StepStatus> sending = review.sendingSteps().toList();
     if (sending.stream().anyMatch(ReviewProgress::isActionable)) {
       return Optional.empty(); // that step has the task
     }

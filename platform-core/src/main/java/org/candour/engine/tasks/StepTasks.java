@@ -78,8 +78,8 @@ record StepTasks(
     if (started && content.isComplete()) {
       return Optional.empty();
     }
-    return report.sentAt().stream()
-        .flatMap(id -> review.step(id).stream())
+    return review
+        .stepsSending(report)
         .filter(status -> status.state() == StepStatus.State.WAITS)
         .findFirst()
         .map(

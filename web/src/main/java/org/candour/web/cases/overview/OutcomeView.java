@@ -73,10 +73,7 @@ public record OutcomeView(String decision, String outcome, List<String> details,
   }
 
   private static boolean wasSentUnsigned(ReviewStatus review, CaseView view) {
-    return review.type().report().stream()
-            .flatMap(report -> report.sentAt().stream())
-            .flatMap(id -> review.step(id).stream())
-            .anyMatch(step -> step.met().isPresent() && !step.doneOutside())
+    return review.sendingSteps().anyMatch(step -> step.met().isPresent() && !step.doneOutside())
         && !SendingRule.isMet(review, view.history())
         && ReportSummary.of(view, review).filter(report -> !report.signedOff()).isPresent();
   }

@@ -62,8 +62,8 @@ public record ReportSummary(
   }
 
   private static boolean isUnsent(CaseView view, ReviewStatus review, ReportTemplate template) {
-    return template.sentAt().stream()
-        .flatMap(id -> review.step(id).stream())
+    return review
+        .stepsSending(template)
         .anyMatch(
             step ->
                 step.state() == StepStatus.State.OPEN
@@ -119,8 +119,8 @@ public record ReportSummary(
     }
     boolean notNeeded =
         status.state() == ReportStatus.State.DRAFT
-            && template.sentAt().stream()
-                .flatMap(id -> review.step(id).stream())
+            && review
+                .stepsSending(template)
                 .allMatch(step -> step.state() == StepStatus.State.NOT_ASKED);
     return new ReportSummary(
         template.name(),
