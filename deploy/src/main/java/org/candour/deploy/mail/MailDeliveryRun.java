@@ -37,10 +37,6 @@ final class MailDeliveryRun {
   private final SendRate rate;
   private @Nullable SmtpConnection relay;
 
-  MailDeliveryRun(MailOutbox outbox, SmtpServerConfig server, Optional<SSLSocketFactory> trusting) {
-    this(outbox, server, trusting, SendRate.unlimited());
-  }
-
   MailDeliveryRun(
       MailOutbox outbox,
       SmtpServerConfig server,

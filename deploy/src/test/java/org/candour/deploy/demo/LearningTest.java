@@ -33,6 +33,7 @@ import org.candour.application.assurance.learning.EarlierLearning;
 import org.candour.application.assurance.learning.LearningItem;
 import org.candour.application.assurance.learning.LearningLibrary;
 import org.candour.application.assurance.learning.SharedLearning;
+import org.candour.application.assurance.learning.SharingService;
 import org.candour.application.assurance.learning.SurveyResults;
 import org.candour.application.assurance.learning.SurveyService;
 import org.candour.application.cases.CaseView;
@@ -234,7 +235,7 @@ class LearningTest {
         - { do: publish-release, review: review-1, step: bulletin-sent }
         """);
     SharedLearning seen =
-        casework.sharing().awaiting(SCHOOL).stream()
+        awaiting(SCHOOL).stream()
             .filter(item -> item.bulletin().isPresent())
             .findFirst()
             .orElseThrow();
@@ -288,7 +289,7 @@ class LearningTest {
     assertThat(fixture.emails(MANAGER))
         .extracting(RenderedMail::address)
         .containsExactly("jo-stanton@example.org");
-    assertThat(casework.sharing().awaiting(SCHOOL)).noneMatch(item -> item.id().equals(seen.id()));
+    assertThat(awaiting(SCHOOL)).noneMatch(item -> item.id().equals(seen.id()));
     assertThat(casework.sharing().view(POLICE, seen.id()).orElseThrow().agencies().toString())
         .doesNotContain("All teachers");
 
@@ -300,7 +301,7 @@ class LearningTest {
                 REVIEW, "bulletin-sent", false, "It is out of date."),
             NOW));
     assertThat(fixture.files.find(SCHOOL, seen.id(), "1")).isEmpty();
-    assertThat(casework.sharing().awaiting(POLICE)).noneMatch(item -> item.id().equals(seen.id()));
+    assertThat(awaiting(POLICE)).noneMatch(item -> item.id().equals(seen.id()));
     assertThat(
             fixture.publicPage.release(MANAGER.partnership(), seen.id()).orElseThrow().releases())
         .isEmpty();
@@ -325,7 +326,7 @@ class LearningTest {
                 .orElseThrow()
                 .isDone())
         .isTrue();
-    assertThat(casework.sharing().awaiting(user("mk-together", "nina-calloway")))
+    assertThat(awaiting(user("mk-together", "nina-calloway")))
         .extracting(SharedLearning::title)
         .containsExactly("When care ends");
     String organisation =
@@ -785,5 +786,9 @@ class LearningTest {
   private static String courseHeldOn(LocalDate day) {
     var answers = Map.of("title", words("Neglect"), "course-completed-on", date(day));
     return fixture.openMatter(TRAINER, "multi-agency-course", answers);
+  }
+
+  private List<SharedLearning> awaiting(TenantUser user) {
+    return casework.sharing().queries().read(user, SharingService::awaiting).orElseThrow();
   }
 }

@@ -95,7 +95,8 @@ class MailDeliveryRunTest {
       MailOutbox outbox =
           new MailOutbox(own.store(), new ReferenceDataCache(InstallationFixture.TEXTS), slow);
 
-      new MailDeliveryRun(outbox, server(green.getSmtp().getPort()), Optional.empty())
+      new MailDeliveryRun(
+              outbox, server(green.getSmtp().getPort()), Optional.empty(), SendRate.unlimited())
           .deliver(() -> due.hasNext() ? due.next() : List.of(), slow);
 
       assertEquals(MEETINGS, green.getReceivedMessages().length);
@@ -106,7 +107,7 @@ class MailDeliveryRunTest {
 
   private static void runJob(InstallationFixture own, int port, Instant now) {
     MailOutbox outbox = new TestNode(own, now).outbox;
-    new MailDeliveryRun(outbox, server(port), Optional.empty())
+    new MailDeliveryRun(outbox, server(port), Optional.empty(), SendRate.unlimited())
         .deliver(() -> List.of(KENT), InstantSource.system());
   }
 

@@ -26,7 +26,8 @@ public record SecondMailNode(Store store, InstantSource clock, int smtpPort, URI
             "candour@example.org",
             publicUrl,
             Duration.ofMinutes(1));
-    new MailDeliveryRun(new MailOutbox(store, cache, clock), server, Optional.empty())
+    new MailDeliveryRun(
+            new MailOutbox(store, cache, clock), server, Optional.empty(), SendRate.unlimited())
         .deliver(() -> List.of(partnership), clock);
     new NoticeService(new QueryRunner(store, cache, clock)).recordDelivered(partnership);
   }

@@ -53,11 +53,6 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** How many accounts are waiting for this user's decision; 0 outside the business unit. */
-  public int accountsToConfirm(TenantUser user) {
-    return queries.read(user, PeopleService::accountsToConfirm).orElse(0);
-  }
-
-  /** Like {@link #accountsToConfirm(TenantUser)}, within an existing request. */
   public static int accountsToConfirm(RequestContext request) {
     return request.caller().canManageAccounts() && request.data().hasAccountRequests()
         ? PartnershipJournal.of(request).roster().pendingAccounts().size()

@@ -15,11 +15,6 @@ public record Agenda(List<AgendaItem> items, Optional<Rule> meetsInPublic) {
     items = List.copyOf(items);
   }
 
-  /** Returns the empty agenda used when the framework defines none. */
-  public static Agenda notSet() {
-    return new Agenda(List.of(), Optional.empty());
-  }
-
   /** Returns the items for a meeting on the given day. */
   public List<AgendaItem> on(LocalDate day) {
     return items.stream().filter(item -> item.on(day)).toList();

@@ -321,7 +321,14 @@ class InvitedPeopleTest {
         assertThat(fixture.casework().partnerships().of(account)).isEmpty();
         assertThat(fixture.view().roster().knows(account)).isFalse();
       }
-      assertThat(fixture.casework().people().accountsToConfirm(fixture.ann())).isEqualTo(4);
+      assertThat(
+              fixture
+                  .casework()
+                  .people()
+                  .queries()
+                  .read(fixture.ann(), PeopleService::accountsToConfirm)
+                  .orElse(0))
+          .isEqualTo(4);
     }
 
     @Test
@@ -504,7 +511,14 @@ class InvitedPeopleTest {
                 refused(fixture.casework().people().execute(eve, decision, CommandOptions.now())))
             .contains("Only the business unit");
       }
-      assertThat(fixture.casework().people().accountsToConfirm(eve)).isZero();
+      assertThat(
+              fixture
+                  .casework()
+                  .people()
+                  .queries()
+                  .read(eve, PeopleService::accountsToConfirm)
+                  .orElse(0))
+          .isZero();
       assertThat(fixture.caller(BEN)).isEmpty();
     }
 

@@ -30,6 +30,6 @@ public final class ConstitutionFixture {
         votingRule,
         Map.of(),
         List.of(),
-        Agenda.notSet());
+        new Agenda(List.of(), Optional.empty()));
   }
 }

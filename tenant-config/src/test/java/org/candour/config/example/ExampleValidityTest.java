@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.application.common.projection.ProgressProjector;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -79,8 +79,8 @@ class ExampleValidityTest {
     assertThat(Engine.parties(caseFile, first))
         .as(interval)
         .isEqualTo(Engine.parties(caseFile, last));
-    assertThat(new ProgressProjector(caseFile, first).project())
+    assertThat(new DerivedCase(caseFile, first).progress())
         .as(interval)
-        .isEqualTo(new ProgressProjector(caseFile, last).project());
+        .isEqualTo(new DerivedCase(caseFile, last).progress());
   }
 }

@@ -6,7 +6,7 @@ import static org.candour.config.PolicyFixtures.read;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import org.candour.application.common.projection.ProgressProjector;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.PolicyFixtures;
@@ -237,7 +237,7 @@ class ReviewProgressTest {
             """);
     CaseDriver c = decided(yaml, "2026-03-10", "review");
     ReviewProgressRow row =
-        new ProgressProjector(c.caseFile(), c.assessment()).project().reviews().get(0);
+        new DerivedCase(c.caseFile(), c.assessment()).progress().reviews().get(0);
 
     assertThat(row.returnsReceived()).isEqualTo(1);
   }

@@ -44,11 +44,6 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns those that await an answer from an agency that the user is responsible for. */
-  public List<SharedLearning> awaiting(TenantUser user) {
-    return queries.read(user, SharingService::awaiting).orElse(List.of());
-  }
-
-  /** Like {@link #awaiting(TenantUser)}, within an existing request. */
   public static List<SharedLearning> awaiting(RequestContext request) {
     SharedLearningReader reader = new SharedLearningReader(request);
     Set<String> agencies = reader.responsibleFor();

@@ -109,11 +109,7 @@ public class AttachmentService {
   }
 
   private FileView withReadResult(TenantUser user, FileView file) {
-    return store
-            .inTransactionWithRetry(
-                tx -> tx.repository(FileRepository.class).find(user.partnership(), file.id()))
-            .filter(FileRow::unreadable)
-            .isPresent()
+    return stored(user, file.id()).filter(FileRow::unreadable).isPresent()
         ? file.asUnreadable()
         : file;
   }
@@ -123,9 +119,7 @@ public class AttachmentService {
    * or failed.
    */
   private void removeUnlessAttached(TenantUser user, String id) {
-    store
-        .inTransactionWithRetry(
-            tx -> tx.repository(FileRepository.class).find(user.partnership(), id))
+    stored(user, id)
         .filter(row -> row.sequence().isEmpty())
         .ifPresent(new FileRemover(user.partnership(), store, storage)::remove);
   }
@@ -259,17 +253,13 @@ public class AttachmentService {
 
   /** Opens a file for which another service has checked and logged the user's access. */
   public Optional<OpenedFile> openChecked(TenantUser user, FileView file) {
-    return store
-        .inTransactionWithRetry(
-            tx -> tx.repository(FileRepository.class).find(user.partnership(), file.id()))
+    return stored(user, file.id())
         .filter(row -> row.key().isPresent() && file.state() == FileView.State.OPENS)
         .map(row -> opened(user, file, row));
   }
 
   private Optional<OpenedFile> opened(TenantUser user, AttachmentTarget target, FileView file) {
-    Optional<FileRow> row =
-        store.inTransactionWithRetry(
-            tx -> tx.repository(FileRepository.class).find(user.partnership(), file.id()));
+    Optional<FileRow> row = stored(user, file.id());
     FileView named =
         target instanceof AttachmentTarget.InCase
             ? queries
@@ -354,5 +344,10 @@ public class AttachmentService {
     return new StoredFileService(store, storage)
         .inspect(user.partnership(), file.id(), file.type(), file.length())
         .text();
+  }
+
+  private Optional<FileRow> stored(TenantUser user, String id) {
+    return store.inTransactionWithRetry(
+        tx -> tx.repository(FileRepository.class).find(user.partnership(), id));
   }
 }

@@ -97,11 +97,6 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
    * Lists the returns awaiting the caller's approval, and those the caller wrote and passed on for
    * approval.
    */
-  public List<PendingReturnApproval> pendingApprovals(TenantUser user) {
-    return queries.read(user, ReturnService::pendingApprovals).orElse(List.of());
-  }
-
-  /** Like {@link #pendingApprovals(TenantUser)}, within an existing request. */
   public static List<PendingReturnApproval> pendingApprovals(RequestContext request) {
     return request
         .repository(DraftReturnRepository.class)

@@ -19,7 +19,6 @@ import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.progress.ReviewTimeliness;
 import org.candour.engine.progress.StatutoryClock;
-import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.Task;
 
 /** Derives the progress projection of a case from its assessment. */
@@ -28,11 +27,6 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
   private static final int MAX_TEXT = 200;
 
   private static final Instant NO_DUE_DATE = Instant.parse("2999-01-01T00:00:00Z");
-
-  /** Projects every review and task. */
-  public CaseProgress project() {
-    return project(new CaseTasks(caseFile, assessment).all());
-  }
 
   /** Projects every review, given its tasks. */
   public CaseProgress project(List<Task> tasks) {

@@ -33,9 +33,4 @@ public record VoteVerdict(
     /** The framework sets no voting rule. */
     NOT_SET
   }
-
-  /** Returns the votes against. */
-  public List<CountedVote> dissent() {
-    return cast.stream().filter(c -> c.ballot() == Ballot.NO).toList();
-  }
 }

@@ -107,7 +107,12 @@ class ManagerReturnApprovalTest {
     }
 
     List<String> workOf(String person) {
-      return casework.returns().pendingApprovals(user(person)).stream()
+      return casework
+          .returns()
+          .queries()
+          .read(user(person), ReturnService::pendingApprovals)
+          .orElse(List.of())
+          .stream()
           .map(pending -> pending.at().reference() + ": " + pending.status())
           .toList();
     }

@@ -55,7 +55,7 @@ class VotingTest {
           "Carried: 2 for, 1 against (Member of police). Needed: more than half of the"
               + " voting members present, so 2 of 3.",
           verdict.message());
-      assertEquals(POLICE.person(), verdict.dissent().get(0).person());
+      assertEquals(POLICE.person(), dissent(verdict).get(0).person());
     }
 
     @Test
@@ -111,7 +111,7 @@ class VotingTest {
       assertEquals(
           "No agreement: Member of police disagrees. 3 for, 1 against (Member of police).",
           verdict.message());
-      assertEquals(1, verdict.dissent().size());
+      assertEquals(1, dissent(verdict).size());
     }
 
     @Test
@@ -143,7 +143,7 @@ class VotingTest {
           "How this group decides is not set in the policy. Recorded: 1 for, 1 against"
               + " (Member of police).",
           verdict.message());
-      assertEquals(1, verdict.dissent().size());
+      assertEquals(1, dissent(verdict).size());
     }
 
     @Test
@@ -276,7 +276,11 @@ class VotingTest {
       VoteVerdict verdict =
           table.with(expert).votes(expert, NO).votes(COUNCIL, AYE).evaluate(majority(Among.VOTING));
       assertEquals(State.CARRIED, verdict.state());
-      assertEquals(List.of(), verdict.dissent());
+      assertEquals(List.of(), dissent(verdict));
     }
+  }
+
+  private static List<CountedVote> dissent(VoteVerdict verdict) {
+    return verdict.cast().stream().filter(vote -> vote.ballot() == Ballot.NO).toList();
   }
 }

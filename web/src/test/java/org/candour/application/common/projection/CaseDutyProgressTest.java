@@ -16,9 +16,7 @@ class CaseDutyProgressTest {
         CasePageFixture.of(dudley, dudley.pathway("death-in-care").orElseThrow()).orElseThrow();
 
     assertThat(
-            new ProgressProjector(fixture.caseFile(), fixture.view().assessment())
-                .project()
-                .reviews())
+            new DerivedCase(fixture.caseFile(), fixture.view().assessment()).progress().reviews())
         .extracting(ReviewProgressRow::stageLabel)
         .containsExactly("Task outstanding");
   }
