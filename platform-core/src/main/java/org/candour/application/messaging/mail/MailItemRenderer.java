@@ -117,7 +117,8 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
           .render()
           .apply(new Notification.Mail(context, sender, row, Optional.empty()));
     }
-    return context.caseById(row.subject())
+    return context
+        .caseById(row.subject())
         .flatMap(
             caseRow ->
                 inCase(

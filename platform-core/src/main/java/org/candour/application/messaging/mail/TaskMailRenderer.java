@@ -110,7 +110,8 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
 
   /** Words a task for a recipient who is not a user, if it is still outstanding. */
   Optional<MailItem> outstandingTask(OutboxRow row, String code) {
-    return context.caseById(row.subject())
+    return context
+        .caseById(row.subject())
         .flatMap(
             caseRow -> {
               LoadedCase loaded = context.load(caseRow);

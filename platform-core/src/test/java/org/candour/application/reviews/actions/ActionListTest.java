@@ -224,7 +224,9 @@ class ActionListTest {
     ActionSearchCriteria any = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
     for (String person : List.of("manager", "officer", "teacher")) {
       assertEquals(
-          Stream.of("action-2", "action-1").flatMap(key -> all.action(person, key).stream()).toList(),
+          Stream.of("action-2", "action-1")
+              .flatMap(key -> all.action(person, key).stream())
+              .toList(),
           all.panel().casework().actions().listAll(all.panel().user(person), any),
           person);
     }
