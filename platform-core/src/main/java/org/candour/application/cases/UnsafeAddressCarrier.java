@@ -83,7 +83,7 @@ public record UnsafeAddressCarrier(
 
   private boolean followRelatives(String caseId, Journal journal, List<JournalEntry> appended) {
     boolean added = false;
-    for (FamilyMember relative : Family.of(journal, Instant.MAX).relatives()) {
+    for (FamilyMember relative : Family.of(journal, Instant.MAX).nonSubjects()) {
       CaseSubject person = relative.identity();
       if (person.born().isEmpty()
           || answersAbout(relative, appended)
@@ -92,7 +92,7 @@ public record UnsafeAddressCarrier(
       }
       for (CaseRow row : naming(person)) {
         Journal theirs = data.cases().file(row).journal();
-        for (FamilyMember same : Family.of(theirs, Instant.MAX).relatives()) {
+        for (FamilyMember same : Family.of(theirs, Instant.MAX).nonSubjects()) {
           if (!row.id().equals(caseId)
               && person.wasBornOnSameDay(same.identity())
               && person.isSamePerson(same.identity())) {
