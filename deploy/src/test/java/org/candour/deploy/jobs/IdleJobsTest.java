@@ -94,7 +94,7 @@ class IdleJobsTest {
       Set.of("BucketMarkJob", "FileServicesCheckJob", "SignInCheckJob");
 
   private static final Pattern JOB_CLASS =
-      Pattern.compile("(?<!abstract) class \\w+ (implements Job|extends SweepJob)");
+      Pattern.compile("(?<!abstract) class \\w+ (implements Job|extends \\w+Job)");
 
   private static final Map<String, Runnable> JOBS = new LinkedHashMap<>();
   private static final InstallationFixture own = InstallationFixture.create();
