@@ -115,10 +115,6 @@ final class Tally {
     return diaries.get(reference);
   }
 
-  Stream<TalliedReview> imports() {
-    return reviews.keySet().stream().filter(each -> !diaries.containsKey(each)).map(this::review);
-  }
-
   /** Returns the references of the cases that count. */
   List<String> cases() {
     return diaries.keySet().stream().filter(each -> !setAside.contains(each)).toList();

@@ -206,7 +206,6 @@ final class TwoYears {
             new DelayCommand.StartDelay(
                 "review-1", DelayKind.INQUEST, world.clock().today(), month(13), Answers.TEXT));
     on(month(21), () -> Event.CASE_MOVED.force(world, reference));
-    on(month(21), () -> world.tally().imports().forEach(imports::measure));
   }
 
   private void passOneOn() {
