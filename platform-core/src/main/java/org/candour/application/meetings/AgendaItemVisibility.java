@@ -51,14 +51,8 @@ record AgendaItemVisibility(RequestContext request) {
     if (event instanceof MeetingEvent.MeetingFileAttached meetingFileAttached) {
       return Optional.of(meetingFileAttached.meeting());
     }
-    if (event instanceof AttendanceEvent.Arrived arrived) {
-      return Optional.of(arrived.meeting());
-    }
-    if (event instanceof AttendanceEvent.Departed departed) {
-      return Optional.of(departed.meeting());
-    }
-    return event instanceof AttendanceEvent.ChairTaken chairTaken
-        ? Optional.of(chairTaken.meeting())
+    return event instanceof AttendanceEvent attendance
+        ? Optional.of(attendance.meeting())
         : of(event).map(ItemRef::meeting);
   }
 
@@ -70,20 +64,8 @@ record AgendaItemVisibility(RequestContext request) {
   private record ItemRef(String meeting, String item) {}
 
   private static Optional<ItemRef> of(JournalEvent event) {
-    if (event instanceof AgendaEvent.ItemListed itemListed) {
-      return Optional.of(new ItemRef(itemListed.meeting(), itemListed.item()));
-    }
-    if (event instanceof AgendaEvent.InterestDeclared interestDeclared) {
-      return Optional.of(new ItemRef(interestDeclared.meeting(), interestDeclared.item()));
-    }
-    if (event instanceof AgendaEvent.Invited invited) {
-      return Optional.of(new ItemRef(invited.meeting(), invited.item()));
-    }
-    if (event instanceof AgendaEvent.InvitationEnded invitationEnded) {
-      return Optional.of(new ItemRef(invitationEnded.meeting(), invitationEnded.item()));
-    }
-    return event instanceof AgendaEvent.ItemConcluded itemConcluded
-        ? Optional.of(new ItemRef(itemConcluded.meeting(), itemConcluded.item()))
+    return event instanceof AgendaEvent agenda
+        ? Optional.of(new ItemRef(agenda.meeting(), agenda.item()))
         : Optional.empty();
   }
 }

@@ -5,6 +5,10 @@ import org.candour.domain.tenancy.PersonId;
 
 /** An event in a body's journal about one agenda item. */
 public sealed interface AgendaEvent extends JournalEvent {
+  String meeting();
+
+  String item();
+
   /** A case was added to the agenda, by reference only. */
   @Stored("item-listed")
   record ItemListed(String meeting, String item, String caseId, String review, String step)

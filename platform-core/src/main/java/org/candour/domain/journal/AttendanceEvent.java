@@ -8,6 +8,8 @@ import org.candour.domain.tenancy.PersonId;
 
 /** An event in a body's journal about who attends or chairs a meeting. */
 public sealed interface AttendanceEvent extends JournalEvent {
+  String meeting();
+
   /** A person joined the meeting. */
   @Stored("arrived")
   record Arrived(

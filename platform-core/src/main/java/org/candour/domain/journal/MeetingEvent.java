@@ -10,6 +10,8 @@ import org.candour.domain.time.EventTime;
 
 /** An event in a body's journal about the arrangements for a meeting. */
 public sealed interface MeetingEvent extends JournalEvent {
+  String meeting();
+
   /** A meeting was called. */
   @Stored("meeting-called")
   record MeetingCalled(String meeting, EventTime startsAt, MeetingMode mode)

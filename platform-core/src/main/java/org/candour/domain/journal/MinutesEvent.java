@@ -7,6 +7,8 @@ import org.candour.domain.tenancy.PersonId;
 
 /** An event in a body's journal about the minutes of a meeting. */
 public sealed interface MinutesEvent extends JournalEvent {
+  String meeting();
+
   /**
    * Minutes were sent to the meeting's chair. They reflect the journal as it was at that time; the
    * answers hold the additional text, by section.

@@ -3,18 +3,18 @@ package org.candour.engine.access;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.form.Option;
-import org.candour.domain.journal.DecisionEvent.DecisionMade;
-import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.referrals.CaseReferral;
 
 /**
@@ -55,41 +55,15 @@ public record PaperSource(
   public record Line(String label, String text, Optional<MergedTable> entries) {}
 
   static Optional<String> reviewOf(JournalEvent event) {
-    if (event instanceof StepDone done) {
-      return Optional.of(done.review());
-    }
-    if (event instanceof DecisionMade made) {
-      return Optional.of(made.review());
-    }
-    if (event instanceof DisagreementSettled settled) {
-      return Optional.of(settled.review());
-    }
-    if (event instanceof EndorsementGiven given) {
-      return Optional.of(given.review());
-    }
-    if (event instanceof ReviewOpened opened) {
-      return Optional.of(opened.review());
-    }
-    return Optional.empty();
+    return event instanceof ReviewOpened opened
+        ? Optional.of(opened.review())
+        : ReviewJournalIndex.completedBy(event).map(ReviewStepKey::review);
   }
 
   static Optional<String> stepOf(JournalEvent event) {
-    if (event instanceof StepDone done) {
-      return Optional.of(done.step());
-    }
-    if (event instanceof DecisionMade made) {
-      return Optional.of(made.step());
-    }
-    if (event instanceof DisagreementSettled settled) {
-      return Optional.of(settled.step());
-    }
-    if (event instanceof EndorsementGiven given) {
-      return Optional.of(given.step());
-    }
-    if (event instanceof ReviewOpened) {
-      return Optional.of(Paper.REFERRAL);
-    }
-    return Optional.empty();
+    return event instanceof ReviewOpened
+        ? Optional.of(Paper.REFERRAL)
+        : ReviewJournalIndex.completedBy(event).map(ReviewStepKey::step);
   }
 
   /** Returns the step's label for the chosen answer, option or outcome. */
@@ -100,7 +74,9 @@ public record PaperSource(
           .map(Option::label);
     }
     if (step.orElse(null) instanceof Step.Decision decision) {
-      return chosenOption(event).flatMap(decision::option).map(DecisionOption::label);
+      return ReviewJournalIndex.decidedOption(event)
+          .flatMap(decision::option)
+          .map(DecisionOption::label);
     }
     return event instanceof EndorsementGiven given
             && step.orElse(null) instanceof Step.Endorsement endorsement
@@ -113,14 +89,5 @@ public record PaperSource(
       return done.agency();
     }
     return event instanceof ReviewOpened opened ? Optional.of(opened.agency()) : Optional.empty();
-  }
-
-  private static Optional<String> chosenOption(JournalEvent event) {
-    if (event instanceof DecisionMade made) {
-      return Optional.of(made.option());
-    }
-    return event instanceof DisagreementSettled settled
-        ? Optional.of(settled.option())
-        : Optional.empty();
   }
 }

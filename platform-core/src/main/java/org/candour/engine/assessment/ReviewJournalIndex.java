@@ -274,15 +274,25 @@ public final class ReviewJournalIndex {
 
   /** Returns the option or outcome that an event gives its step. */
   public static Optional<String> outcomeOf(JournalEvent event) {
-    if (event instanceof DecisionMade decisionMade) {
-      return Optional.of(decisionMade.option());
-    }
-    if (event instanceof DisagreementSettled disagreementSettled) {
-      return Optional.of(disagreementSettled.option());
-    }
     return event instanceof EndorsementGiven endorsementGiven
         ? Optional.of(endorsementGiven.outcome())
+        : decidedOption(event);
+  }
+
+  /** Returns the option that a decision or a settlement chose. */
+  public static Optional<String> decidedOption(JournalEvent event) {
+    if (event instanceof DecisionMade made) {
+      return Optional.of(made.option());
+    }
+    return event instanceof DisagreementSettled settled
+        ? Optional.of(settled.option())
         : Optional.empty();
+  }
+
+  /** Returns the step that an event does, decides or endorses. */
+  public static Optional<ReviewStepKey> completedBy(JournalEvent event) {
+    return ReviewStepKey.from(event)
+        .filter(key -> event instanceof StepDone || outcomeOf(event).isPresent());
   }
 
   void add(KnownEntry known) {

@@ -11,19 +11,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
-import org.candour.domain.journal.AttendanceEvent.Arrived;
-import org.candour.domain.journal.AttendanceEvent.ChairTaken;
+import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.MeetingEvent.MeetingCalled;
-import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
-import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
-import org.candour.domain.journal.MeetingEvent.MeetingLinked;
-import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
 import org.candour.domain.journal.MinutesEvent.MinutesSent;
 import org.candour.domain.journal.RetentionEvent;
@@ -109,35 +105,18 @@ public final class MeetingRecords {
     if (event instanceof BusinessEvent business) {
       return business.namedMeeting();
     }
-    if (event instanceof MeetingCalled meetingCalled) {
-      return Optional.of(meetingCalled.meeting());
+    if (event instanceof MeetingEvent meeting && !(event instanceof MeetingEvent.MeetingAnswered)) {
+      return Optional.of(meeting.meeting());
     }
-    if (event instanceof MeetingMoved meetingMoved) {
-      return Optional.of(meetingMoved.meeting());
-    }
-    if (event instanceof MeetingCalledOff meetingCalledOff) {
-      return Optional.of(meetingCalledOff.meeting());
-    }
-    if (event instanceof MeetingLinked meetingLinked) {
-      return Optional.of(meetingLinked.meeting());
-    }
-    if (event instanceof MeetingFileAttached meetingFileAttached) {
-      return Optional.of(meetingFileAttached.meeting());
-    }
-    if (event instanceof MinutesSent minutesSent) {
-      return Optional.of(minutesSent.meeting());
-    }
-    if (event instanceof MinutesAnswered minutesAnswered) {
-      return Optional.of(minutesAnswered.meeting());
+    if (event instanceof MinutesEvent minutes) {
+      return Optional.of(minutes.meeting());
     }
     if (event instanceof ItemListed itemListed) {
       return Optional.of(itemListed.meeting());
     }
-    if (event instanceof Arrived arrived) {
-      return Optional.of(arrived.meeting());
-    }
-    if (event instanceof ChairTaken chairTaken) {
-      return Optional.of(chairTaken.meeting());
+    if (event instanceof AttendanceEvent attendance
+        && !(event instanceof AttendanceEvent.Departed)) {
+      return Optional.of(attendance.meeting());
     }
     return event instanceof RetentionEvent retentionEvent
         ? retentionEvent.meeting()

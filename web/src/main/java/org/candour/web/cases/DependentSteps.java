@@ -7,12 +7,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
-import org.candour.domain.journal.DecisionEvent.DecisionMade;
-import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 
@@ -47,17 +46,8 @@ public record DependentSteps(CaseView view) {
   }
 
   private boolean isSupersededDecision(JournalEntry entry) {
-    Optional<String> option = decidedOption(entry);
+    Optional<String> option = ReviewJournalIndex.decidedOption(entry.event());
     return option.isPresent() && !status(entry).flatMap(StepStatus::outcome).equals(option);
-  }
-
-  private static Optional<String> decidedOption(JournalEntry entry) {
-    if (entry.event() instanceof DecisionMade made) {
-      return Optional.of(made.option());
-    }
-    return entry.event() instanceof DisagreementSettled settled
-        ? Optional.of(settled.option())
-        : Optional.empty();
   }
 
   private Optional<StepStatus> status(JournalEntry entry) {

@@ -16,7 +16,6 @@ import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.BusinessEvent.ItemRaised;
-import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -27,6 +26,7 @@ import org.candour.domain.pathway.StepItems;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
@@ -152,17 +152,12 @@ public record AgendaRaiser(CommandContext context) {
   private record Completion(String review, String step, Optional<String> outcome) {}
 
   private static Optional<Completion> completion(JournalEvent event) {
-    if (event instanceof ProgressEvent.StepDone done) {
-      return Optional.of(new Completion(done.review(), done.step(), done.answer()));
-    } else if (event instanceof DecisionEvent.DecisionMade made) {
-      return Optional.of(new Completion(made.review(), made.step(), Optional.of(made.option())));
-    } else if (event instanceof DecisionEvent.DisagreementSettled settled) {
-      return Optional.of(
-          new Completion(settled.review(), settled.step(), Optional.of(settled.option())));
-    }
-    return event instanceof DecisionEvent.EndorsementGiven given
-        ? Optional.of(new Completion(given.review(), given.step(), Optional.of(given.outcome())))
-        : Optional.empty();
+    Optional<String> outcome =
+        event instanceof ProgressEvent.StepDone done
+            ? done.answer()
+            : ReviewJournalIndex.outcomeOf(event);
+    return ReviewJournalIndex.completedBy(event)
+        .map(key -> new Completion(key.review(), key.step(), outcome));
   }
 
   /**

@@ -12,12 +12,11 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredEntry;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;
 import org.candour.domain.journal.AgendaEvent.ItemConcluded;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
-import org.candour.domain.journal.AttendanceEvent.Arrived;
-import org.candour.domain.journal.AttendanceEvent.ChairTaken;
-import org.candour.domain.journal.AttendanceEvent.Departed;
+import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
@@ -106,17 +105,11 @@ record SittingEvidenceSelector(
     if (event instanceof Corrected corrected) {
       return content.contains(corrected.place());
     }
-    if (event instanceof ItemListed itemListed) {
-      return itemListed.meeting().equals(sitting.meeting())
-          && itemListed.item().equals(sitting.item());
-    }
-    if (event instanceof InterestDeclared interestDeclared) {
-      return interestDeclared.meeting().equals(sitting.meeting())
-          && interestDeclared.item().equals(sitting.item());
-    }
-    if (event instanceof ItemConcluded itemConcluded) {
-      return itemConcluded.meeting().equals(sitting.meeting())
-          && itemConcluded.item().equals(sitting.item());
+    if (event instanceof ItemListed
+        || event instanceof InterestDeclared
+        || event instanceof ItemConcluded) {
+      AgendaEvent agenda = (AgendaEvent) event;
+      return agenda.meeting().equals(sitting.meeting()) && agenda.item().equals(sitting.item());
     }
     return meeting(event).filter(sitting.meeting()::equals).isPresent();
   }
@@ -129,14 +122,8 @@ record SittingEvidenceSelector(
     if (event instanceof MeetingMoved meetingMoved) {
       return Optional.of(meetingMoved.meeting());
     }
-    if (event instanceof Arrived arrived) {
-      return Optional.of(arrived.meeting());
-    }
-    if (event instanceof Departed departed) {
-      return Optional.of(departed.meeting());
-    }
-    return event instanceof ChairTaken chairTaken
-        ? Optional.of(chairTaken.meeting())
+    return event instanceof AttendanceEvent attendance
+        ? Optional.of(attendance.meeting())
         : Optional.empty();
   }
 }
