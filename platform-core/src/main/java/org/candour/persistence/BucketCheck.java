@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.journal.HashChain;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.s3.S3ChunkStore;
@@ -109,7 +110,7 @@ public final class BucketCheck {
 
   private boolean read(Sql sql, BucketFile file, S3ChunkStore bucket, Copy copy)
       throws IOException, SQLException {
-    MessageDigest sha256 = SqlAttachmentIntegrityCheck.sha256();
+    MessageDigest sha256 = HashChain.sha256();
     for (int number = 0; number < file.chunks(); number++) {
       Optional<ByteString> chunk;
       try {

@@ -221,9 +221,7 @@ record StepDeadlineBuilder(
   /** The responsible party. */
   private record OwedBy(String code, String name) {
     Optional<String> agency() {
-      return code.startsWith(AGENCY)
-          ? Optional.of(code.substring(AGENCY.length()))
-          : Optional.empty();
+      return StepDeadline.agencyOf(code);
     }
   }
 

@@ -1,8 +1,6 @@
 package org.candour.engine.scrutiny;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,6 +8,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.candour.domain.journal.HashChain;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -80,12 +79,7 @@ public record SampleDraw(String seed, int size) {
   }
 
   private static String sha256(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-    }
+    return HexFormat.of()
+        .formatHex(HashChain.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.StepDeadline;
 
 /**
  * The one party that a task belongs to: the business unit, a role, an agency or a person.
@@ -18,7 +19,6 @@ public record TaskOwner(String code, String name) {
 
   public static final TaskOwner BUSINESS_UNIT = new TaskOwner("business unit", "the business unit");
 
-  private static final String AGENCY = "agency:";
   private static final String PERSON = "person:";
   private static final Set<String> UNNAMED_PARTIES =
       Set.of("involved", "every", "outside", "referrer");
@@ -62,9 +62,7 @@ public record TaskOwner(String code, String name) {
 
   /** Returns the id of the agency, if it is one. */
   public Optional<String> agency() {
-    return code.startsWith(AGENCY)
-        ? Optional.of(code.substring(AGENCY.length()))
-        : Optional.empty();
+    return StepDeadline.agencyOf(code);
   }
 
   /** Returns the name as it stands alone, such as "Business unit". */

@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.candour.domain.journal.HashChain;
 import org.candour.domain.rule.Plural;
-import org.candour.persistence.sql.SqlAttachmentIntegrityCheck;
 import org.candour.proof.VerificationKey;
 
 /**
@@ -108,7 +108,7 @@ record BackupFolder(Path path, Map<String, String> written, Optional<BackupKeys>
   OutputStream file(String name) throws IOException {
     Path file = path.resolve(name);
     Files.createDirectories(file.resolveSibling("."));
-    MessageDigest sha256 = SqlAttachmentIntegrityCheck.sha256();
+    MessageDigest sha256 = HashChain.sha256();
     OutputStream to = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
     return new DigestOutputStream(to, sha256) {
       @Override
@@ -293,7 +293,7 @@ record BackupFolder(Path path, Map<String, String> written, Optional<BackupKeys>
   }
 
   private String hash(String name) throws IOException {
-    MessageDigest sha256 = SqlAttachmentIntegrityCheck.sha256();
+    MessageDigest sha256 = HashChain.sha256();
     try (InputStream in = new DigestInputStream(Files.newInputStream(path.resolve(name)), sha256)) {
       in.transferTo(OutputStream.nullOutputStream());
     }

@@ -26,7 +26,7 @@ import java.util.regex.Matcher;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
-import org.candour.persistence.sql.SqlAttachmentIntegrityCheck;
+import org.candour.domain.journal.HashChain;
 
 /**
  * Reads a partnership's export archive without extracting or decrypting anything to disk.
@@ -92,7 +92,7 @@ final class PartnershipArchiveReader implements AutoCloseable {
         ZipInputStream in = new ZipInputStream(content)) {
       for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
         String name = entry.getName();
-        MessageDigest sha256 = SqlAttachmentIntegrityCheck.sha256();
+        MessageDigest sha256 = HashChain.sha256();
         if (REQUIRED_FILES.contains(name)) {
           byte[] text = in.readNBytes(MAX_TEXT_BYTES);
           texts.put(name, new String(text, StandardCharsets.UTF_8));

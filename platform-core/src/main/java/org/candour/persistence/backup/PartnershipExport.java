@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.candour.domain.journal.HashChain;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.BucketCheck;
@@ -34,7 +35,6 @@ import org.candour.persistence.backup.TableCatalogue.Column;
 import org.candour.persistence.jpa.FailoverDataSource;
 import org.candour.persistence.s3.S3ChunkStore;
 import org.candour.persistence.sql.Sql;
-import org.candour.persistence.sql.SqlAttachmentIntegrityCheck;
 
 /**
  * Exports a whole partnership to a file, row by row, from a consistent snapshot. It runs without
@@ -256,7 +256,7 @@ public final class PartnershipExport {
 
   /** Opens a zip entry. Its hash is added to the manifest when it is closed. */
   private OutputStream entry(ZipOutputStream zip, String name) throws IOException {
-    MessageDigest sha256 = SqlAttachmentIntegrityCheck.sha256();
+    MessageDigest sha256 = HashChain.sha256();
     zip.putNextEntry(new ZipEntry(name));
     return new FilterOutputStream(new DigestOutputStream(zip, sha256)) {
       @Override

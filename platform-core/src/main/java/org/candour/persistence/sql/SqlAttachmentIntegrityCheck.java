@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.HashChain;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.IntegrityViolation;
 import org.candour.proof.VerificationReport;
@@ -118,7 +118,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
   }
 
   private String hash(Attached attached) {
-    MessageDigest sha256 = sha256();
+    MessageDigest sha256 = HashChain.sha256();
     for (int number = 0; number < attached.pieces(); number++) {
       sql.query(
               "select content from file_piece where partnership = ? and file = ? and number = ?",
@@ -127,15 +127,6 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
           .forEach(sha256::update);
     }
     return HexFormat.of().formatHex(sha256.digest());
-  }
-
-  /** Returns the digest with which entries record their files. */
-  public static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-    }
   }
 
   private static IntegrityViolation violation(Attached attached) {

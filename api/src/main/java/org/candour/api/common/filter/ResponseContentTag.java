@@ -14,7 +14,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -23,6 +22,7 @@ import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.JsonSerialisation;
 import org.candour.api.common.json.SerialisedResponse;
+import org.candour.domain.journal.HashChain;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -100,15 +100,13 @@ public final class ResponseContentTag {
     LocalDate version =
         apiVersion == null ? ApiVersionFallbacks.FIRST : LocalDate.parse(apiVersion);
     try {
-      MessageDigest hash = MessageDigest.getInstance("SHA-256");
+      MessageDigest hash = HashChain.sha256();
       hash.update(WRITER.writeValueAsBytes(Arrays.asList(knownAt, apiVersion)));
       JsonSerialisation.forVersion(WRITER, ApiVersionFallbacks.TODAY, version)
           .writeValue(new DigestOutputStream(to, hash), body);
       return '"' + HexFormat.of().formatHex(hash.digest()) + '"';
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.application.common.imports.CellDate;
 import org.candour.application.common.imports.CellDateParser;
 import org.candour.application.common.imports.ImportColumn;
 import org.candour.domain.criteria.Value;
@@ -18,8 +17,6 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.LondonTime;
 
 /**
  * What was written for one question of a Word form.
@@ -123,30 +120,10 @@ public record WrittenAnswer(
                   .filter(option -> ImportColumn.normaliseValue(option.label()).equals(words))
                   .findFirst()
                   .map(option -> new Value.Choice(option.id()));
-          case DAY, MOMENT -> date(field, text, today);
+          case DAY, MOMENT ->
+              new CellDateParser(today, false).exact(text, field.kind() == FieldKind.MOMENT);
           default -> field.read(text);
         };
     return value.isEmpty() && NOT_KNOWN.contains(words) ? Optional.of(new Value.NotKnown()) : value;
-  }
-
-  /** A date that would need a guess, or lose some of its words, is left to the user. */
-  private static Optional<Value> date(Field field, String text, LocalDate today) {
-    try {
-      CellDate date = new CellDateParser(today, false).parse(text);
-      if (!date.guess().isEmpty() || !date.qualifier().isEmpty()) {
-        return Optional.empty();
-      }
-      return date.time().isEmpty()
-          ? Optional.of(date.value())
-          : date.value()
-              .moment()
-              .filter(when -> field.kind() == FieldKind.MOMENT)
-              .map(
-                  when ->
-                      new Value.Moment(
-                          new AtInstant(LondonTime.at(when.day(), date.time().get()))));
-    } catch (CellDateParser.InvalidDateException invalid) {
-      return Optional.empty();
-    }
   }
 }

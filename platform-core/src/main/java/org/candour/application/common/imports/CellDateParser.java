@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
@@ -119,6 +120,27 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
       return read(text, text).isPresent();
     } catch (DateTimeException | IllegalArgumentException notADate) {
       return false;
+    }
+  }
+
+  /** Reads a typed date. It is empty if it would need a guess, or lose some of its words. */
+  public Optional<Value> exact(String typed, boolean takesTime) {
+    try {
+      CellDate date = parse(typed);
+      if (!date.qualifier().isEmpty() || !date.guess().isEmpty()) {
+        return Optional.empty();
+      }
+      return date.time().isEmpty()
+          ? Optional.of(date.value())
+          : date.value()
+              .moment()
+              .filter(when -> takesTime)
+              .map(
+                  when ->
+                      new Value.Moment(
+                          new AtInstant(LondonTime.at(when.day(), date.time().get()))));
+    } catch (InvalidDateException invalid) {
+      return Optional.empty();
     }
   }
 

@@ -2,14 +2,11 @@ package org.candour.web.cases.underway;
 
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.application.common.imports.CellDate;
 import org.candour.application.common.imports.CellDateParser;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
-import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
-import org.candour.domain.time.LondonTime;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.QuestionControls;
 
@@ -45,23 +42,6 @@ record LineControls(LocalDate today) {
 
   /** Reads a date as an import would, but takes no range or approximation. */
   private Optional<Value> date(String text, boolean takesTime) {
-    try {
-      CellDate date = new CellDateParser(today, false).parse(text);
-      if (!date.qualifier().isEmpty()
-          || !date.guess().isEmpty()
-          || (date.time().isPresent() && !takesTime)) {
-        return Optional.empty();
-      }
-      if (date.time().isEmpty()) {
-        return Optional.of(date.value());
-      }
-      return date.value()
-          .moment()
-          .map(
-              when ->
-                  new Value.Moment(new AtInstant(LondonTime.at(when.day(), date.time().get()))));
-    } catch (CellDateParser.InvalidDateException invalid) {
-      return Optional.empty();
-    }
+    return new CellDateParser(today, false).exact(text, takesTime);
   }
 }
