@@ -23,15 +23,6 @@ public final class Merkle {
     return Sha256.of(NODE, left.raw(), right.raw());
   }
 
-  /**
-   * Returns the root over these leaf hashes. The root of an empty tree is the SHA-256 of no bytes.
-   */
-  public static ByteString root(List<ByteString> leaves) {
-    MerkleFrontier frontier = new MerkleFrontier();
-    leaves.forEach(frontier::add);
-    return frontier.root();
-  }
-
   /** Returns the inclusion path of the leaf at a zero-based index. */
   public static List<ByteString> path(List<ByteString> leaves, int index) {
     List<ByteString> path = new ArrayList<>();

@@ -258,7 +258,8 @@ class CaseEntryDescriptionsTest {
         new CorrectionEvent.Corrected(4, "withdrawn", Map.of("withdrawn", new Value.YesNo(true))),
         new ErasureEvent.ValuesErased(
             List.of(new ErasureEvent.Erasure(3, "summary", "v1")), REASON),
-        new ScrutinyEvent.ScrutinyNoted(ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, TEXT),
+        new ScrutinyEvent.ScrutinyNoted(
+            ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, Optional.empty(), TEXT),
         new ScrutinyEvent.ChallengeAnswered(19, TEXT),
         new AccessEvent.ConflictDeclared(MO, REASON),
         new AccessEvent.ConflictEnded(MO, REASON),

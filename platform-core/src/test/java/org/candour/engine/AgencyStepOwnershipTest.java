@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
@@ -112,8 +112,7 @@ class AgencyStepOwnershipTest {
   private static ReviewType withBlindOpinion(String post) {
     Owner owner = new Owner.HolderOf(post, post);
     Step opinion =
-        PathwayFixtures.duty("opinion", "Give an opinion", "NS-K-30", owner, StepGuard.none())
-            .step();
+        PathwayFixtures.duty("opinion", "Give an opinion", "NS-K-30", owner, Guards.none()).step();
     return RecordCopy.with(
         PathwayFixtures.adding(opinion), "blind", Map.of("opinion", Set.of("returns")));
   }

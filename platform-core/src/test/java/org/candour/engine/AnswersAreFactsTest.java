@@ -18,8 +18,8 @@ import org.candour.domain.form.Field;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.rule.Rule;
 import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
@@ -34,7 +34,7 @@ class AnswersAreFactsTest {
   private static CaseScenario begun() {
     List<Step> steps = new ArrayList<>(PathwayFixtures.rapidReview(10).steps());
     steps.add(
-        PathwayFixtures.duty("view", "View", "NS-Z-04", PathwayFixtures.MANAGER, StepGuard.none())
+        PathwayFixtures.duty("view", "View", "NS-Z-04", PathwayFixtures.MANAGER, Guards.none())
             .asking(RuleFixtures.must(DIED, ASKED))
             .step());
     steps.add(
@@ -42,7 +42,7 @@ class AnswersAreFactsTest {
             "kind",
             "Kind of learning",
             rule("NS-Z-05", "The Director decides."),
-            StepGuard.none(),
+            Guards.none(),
             List.of(),
             PathwayFixtures.DIRECTOR,
             List.of(RuleFixtures.must(DIED, ASKED), RuleFixtures.may(ABUSE)),

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.Hours;
 import org.candour.domain.time.LondonTime;
@@ -26,12 +26,12 @@ class AssessmentValidityTest {
 
   private static CaseScenario withLimit(TimeLimitShape shape) {
     Step copy =
-        PathwayFixtures.duty("copy", "Copy", "NS-P-01", PathwayFixtures.DIRECTOR, StepGuard.none())
+        PathwayFixtures.duty("copy", "Copy", "NS-P-01", PathwayFixtures.DIRECTOR, Guards.none())
             .by(TimeLimitFixtures.limit("NS-H-30", shape))
             .step();
     Step publish =
         PathwayFixtures.duty(
-                "publish", "Publish", "NS-P-02", PathwayFixtures.DIRECTOR, StepGuard.none())
+                "publish", "Publish", "NS-P-02", PathwayFixtures.DIRECTOR, Guards.none())
             .step();
     return CaseScenario.referredWith(copy, publish);
   }

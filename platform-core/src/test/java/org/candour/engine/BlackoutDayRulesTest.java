@@ -14,7 +14,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
-import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.BlackoutDays;
 import org.junit.jupiter.api.DisplayName;
@@ -25,7 +25,7 @@ class BlackoutDayRulesTest {
   private final CaseScenario story =
       CaseScenario.referredWith(
           PathwayFixtures.duty(
-                  "visit", "Family seen", "NS-D-01", PathwayFixtures.DIRECTOR, StepGuard.none())
+                  "visit", "Family seen", "NS-D-01", PathwayFixtures.DIRECTOR, Guards.none())
               .by(
                   TimeLimitFixtures.limit(
                       "NS-D-02",

@@ -19,9 +19,9 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Offer;
@@ -44,7 +44,7 @@ class CaseLevelDutiesTest {
   private static Framework version(int number, int days) {
     Step told =
         PathwayFixtures.duty(
-                "told", "Council told", "NS-W-01", PathwayFixtures.MANAGER, StepGuard.none())
+                "told", "Council told", "NS-W-01", PathwayFixtures.MANAGER, Guards.none())
             .by(
                 PathwayFixtures.within(
                     "NS-W-02", PathwayFixtures.elapsed(days), PathwayFixtures.REFERRAL))
@@ -55,7 +55,7 @@ class CaseLevelDutiesTest {
                 "Death notified",
                 "NS-W-03",
                 PathwayFixtures.DIRECTOR,
-                new StepGuard(Optional.of(yes("died", "the child died")), List.of()))
+                Guards.of(Optional.of(yes("died", "the child died")), List.of()))
             .by(
                 PathwayFixtures.within(
                     "NS-W-04", PathwayFixtures.elapsed(5), PathwayFixtures.AWARE))

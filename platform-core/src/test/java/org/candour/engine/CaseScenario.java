@@ -462,6 +462,7 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
   static JournalEvent challenge() {
     return new ScrutinyEvent.ScrutinyNoted(
         ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE,
+        Optional.empty(),
         Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, new Value.Text("Why?")));
   }
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -32,7 +32,7 @@ class CircularAndMinimalStepsTest {
             decides,
             Map.of(
                 "guard",
-                StepGuard.none(),
+                Guards.none(),
                 "limits",
                 List.of(PathwayFixtures.within("NS-H-30", PathwayFixtures.elapsed(1), challenge))));
     CaseScenario decided =
@@ -80,12 +80,10 @@ class CircularAndMinimalStepsTest {
                     List.of(PathwayFixtures.DIRECTOR))));
     CaseScenario story =
         CaseScenario.referredWith(
-                PathwayFixtures.duty(
-                        "a", "First", "X-1", PathwayFixtures.DIRECTOR, StepGuard.none())
+                PathwayFixtures.duty("a", "First", "X-1", PathwayFixtures.DIRECTOR, Guards.none())
                     .by(limit)
                     .step(),
-                PathwayFixtures.duty(
-                        "b", "Second", "X-2", PathwayFixtures.DIRECTOR, StepGuard.none())
+                PathwayFixtures.duty("b", "Second", "X-2", PathwayFixtures.DIRECTOR, Guards.none())
                     .by(limit)
                     .step())
             .by(PeopleFixtures.DIRECTOR)

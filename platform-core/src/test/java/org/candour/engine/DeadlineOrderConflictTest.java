@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.time.CountingConvention;
@@ -26,7 +27,7 @@ class DeadlineOrderConflictTest {
   private static CaseScenario story(StepGuard guard) {
     Step assess =
         PathwayFixtures.duty(
-                "assess", "Assess it", "NS-X-01", PathwayFixtures.MANAGER, StepGuard.none())
+                "assess", "Assess it", "NS-X-01", PathwayFixtures.MANAGER, Guards.none())
             .by(
                 PathwayFixtures.within(
                     "NS-X-02",
@@ -62,7 +63,7 @@ class DeadlineOrderConflictTest {
   @Test
   void stops_at_the_fixed_limit_of_the_step_that_waits() {
     assertEquals(day("Mon 9 Mar 2026"), assessmentDue(story(PathwayFixtures.after("assess"))));
-    assertEquals(day("Tue 10 Mar 2026"), assessmentDue(story(StepGuard.none())));
+    assertEquals(day("Tue 10 Mar 2026"), assessmentDue(story(Guards.none())));
   }
 
   private static List<String> closing(String day, CaseScenario story) {
@@ -84,6 +85,6 @@ class DeadlineOrderConflictTest {
   @Test
   void is_not_reported_if_nothing_moves_or_nothing_depends_on_it() {
     assertEquals(List.of(), closing("Wed 11 Mar 2026", story(PathwayFixtures.after("assess"))));
-    assertEquals(List.of(), closing("Wed 4 Mar 2026", story(StepGuard.none())));
+    assertEquals(List.of(), closing("Wed 4 Mar 2026", story(Guards.none())));
   }
 }

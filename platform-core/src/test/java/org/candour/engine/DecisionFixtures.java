@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.NoResponseRule;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.StepGuard.After;
 import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.pathway.TimeLimit;
@@ -94,7 +94,7 @@ public final class DecisionFixtures {
         "scrutiny",
         "Scrutineer's answer",
         rule("NS-I-04", "The scrutineer agrees or challenges."),
-        StepGuard.none(),
+        Guards.none(),
         List.of(
             PathwayFixtures.within(
                 "NS-H-08",
@@ -117,7 +117,7 @@ public final class DecisionFixtures {
         "national",
         "National panel's reply",
         rule("NS-I-05", "The national panel replies."),
-        new StepGuard(Optional.empty(), List.of(new After("scrutiny", Set.of("agree")))),
+        Guards.of(Optional.empty(), List.of(new After("scrutiny", Set.of("agree")))),
         List.of(),
         new Owner.Outside("the national panel"),
         List.of(),
@@ -135,7 +135,7 @@ public final class DecisionFixtures {
         "method",
         "Method of the review",
         rule("NS-I-06", "The chair of the panel chooses the method."),
-        StepGuard.none(),
+        Guards.none(),
         List.of(),
         new Owner.ChairOf("panel", "the chair of the Review Panel"),
         List.of(),
@@ -154,15 +154,6 @@ public final class DecisionFixtures {
       String id, String name, Rule rule, Owner owner, String... options) {
     List<DecisionOption> all = Stream.of(options).map(DecisionFixtures::option).toList();
     return new Step.Decision(
-        id,
-        name,
-        rule,
-        StepGuard.none(),
-        List.of(),
-        owner,
-        List.of(),
-        all,
-        Optional.empty(),
-        false);
+        id, name, rule, Guards.none(), List.of(), owner, List.of(), all, Optional.empty(), false);
   }
 }

@@ -17,8 +17,8 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -66,7 +66,7 @@ class EntryFlagPrivacyTest {
   void of_an_answer_that_was_not_the_right_one_it_leaves_out_free_text() {
     var field = RuleFixtures.field("signed", "Signed by", FieldKind.TEXT);
     Step duty =
-        PathwayFixtures.duty("sign", "Sign", "X-1", PathwayFixtures.DIRECTOR, StepGuard.none())
+        PathwayFixtures.duty("sign", "Sign", "X-1", PathwayFixtures.DIRECTOR, Guards.none())
             .asking(
                 RuleFixtures.mustBe(
                     field, RuleFixtures.rule("X-2", "The Director signs."), "the Director"))

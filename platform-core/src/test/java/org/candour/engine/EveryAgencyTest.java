@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.StepDeadline;
@@ -25,7 +25,7 @@ class EveryAgencyTest {
 
   private static CaseScenario owedBy(Owner owner) {
     Step checks =
-        PathwayFixtures.duty("returns", "Agency checks", "NS-G-06", owner, StepGuard.none())
+        PathwayFixtures.duty("returns", "Agency checks", "NS-G-06", owner, Guards.none())
             .by(
                 PathwayFixtures.within(
                     "NS-H-31",
@@ -35,7 +35,7 @@ class EveryAgencyTest {
             .step();
     Step sent =
         PathwayFixtures.duty(
-                "notify", "Checks sent", "NS-G-05", PathwayFixtures.DIRECTOR, StepGuard.none())
+                "notify", "Checks sent", "NS-G-05", PathwayFixtures.DIRECTOR, Guards.none())
             .step();
     ReviewType rapid = PathwayFixtures.with(PathwayFixtures.rapidReview(10), List.of(sent, checks));
     return CaseScenario.referredUnder(Northshire.first(rapid));

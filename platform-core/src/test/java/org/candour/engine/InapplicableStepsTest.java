@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
@@ -43,12 +44,11 @@ class InapplicableStepsTest {
   }
 
   private static Step step(String id, After... after) {
-    return duty(id, id, "NS-Z-01", DIRECTOR, new StepGuard(Optional.empty(), List.of(after)))
-        .step();
+    return duty(id, id, "NS-Z-01", DIRECTOR, Guards.of(Optional.empty(), List.of(after))).step();
   }
 
   private static Step afterADeath(String id, After... after) {
-    StepGuard guard = new StepGuard(Optional.of(Northshire.DIED), List.of(after));
+    StepGuard guard = Guards.of(Optional.of(Northshire.DIED), List.of(after));
     return duty(id, id, "NS-Z-02", DIRECTOR, guard).step();
   }
 

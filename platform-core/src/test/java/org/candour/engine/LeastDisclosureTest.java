@@ -25,6 +25,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.RetentionEvent.HoldPlaced;
 import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.PaperFixture;
@@ -56,8 +57,7 @@ class LeastDisclosureTest {
                 "Inform the agencies",
                 "NS-K-30",
                 PathwayFixtures.MANAGER,
-                new StepGuard(
-                    Optional.empty(), List.of(new StepGuard.After("what-next", Set.of()))))
+                Guards.of(Optional.empty(), List.of(new StepGuard.After("what-next", Set.of()))))
             .step();
     return Northshire.first(PathwayFixtures.adding(DutyBuilder.notifying(notice, INVOLVED)));
   }
@@ -239,7 +239,7 @@ class LeastDisclosureTest {
   void the_chair_of_a_body_that_the_case_has_not_come_to_manages_no_conflicts() {
     ReviewType plain = PathwayFixtures.rapidReview(10);
     StepGuard afterDecision =
-        new StepGuard(Optional.empty(), List.of(new StepGuard.After("what-next", Set.of())));
+        Guards.of(Optional.empty(), List.of(new StepGuard.After("what-next", Set.of())));
     List<Step> steps = new ArrayList<>(plain.steps());
     steps.add(
         PathwayFixtures.duty(

@@ -11,10 +11,10 @@ import java.util.Optional;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.NoResponseRule;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -40,7 +40,7 @@ class LinkedDeadlinesTest {
 
     private static Step before() {
       return PathwayFixtures.duty(
-              "prepare", "Prepare", "NS-D-50", PathwayFixtures.MANAGER, StepGuard.none())
+              "prepare", "Prepare", "NS-D-50", PathwayFixtures.MANAGER, Guards.none())
           .by(within("NS-H-49", 10))
           .step();
     }
@@ -51,7 +51,7 @@ class LinkedDeadlinesTest {
           "decide",
           "What follows",
           RuleFixtures.rule("NS-I-50", "The Director decides."),
-          StepGuard.none(),
+          Guards.none(),
           List.of(
               within("NS-H-50", 12),
               new TimeLimit(
@@ -74,7 +74,7 @@ class LinkedDeadlinesTest {
           "answer",
           "Scrutineer's answer",
           RuleFixtures.rule("NS-I-51", "The scrutineer answers."),
-          StepGuard.none(),
+          Guards.none(),
           List.of(within("NS-H-52", 14)),
           new Owner.HolderOf("scrutineer", "the Independent Scrutineer"),
           List.of(),
@@ -122,7 +122,7 @@ class LinkedDeadlinesTest {
   class A_planned_day {
     private static Step copy() {
       return PathwayFixtures.duty(
-              "copy", "Copy sent", "NS-P-01", PathwayFixtures.DIRECTOR, StepGuard.none())
+              "copy", "Copy sent", "NS-P-01", PathwayFixtures.DIRECTOR, Guards.none())
           .step();
     }
 
@@ -163,7 +163,7 @@ class LinkedDeadlinesTest {
 
     private static Step form() {
       return PathwayFixtures.duty(
-              "form", "Form sent", "NS-F-50", PathwayFixtures.MANAGER, StepGuard.none())
+              "form", "Form sent", "NS-F-50", PathwayFixtures.MANAGER, Guards.none())
           .by(
               PathwayFixtures.within(
                   "NS-H-54", PathwayFixtures.elapsed(1), PathwayFixtures.REFERRAL))

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.Days;
@@ -37,14 +37,14 @@ class MinimumGapStepTest {
     TimeLimitShape ahead =
         new TimeLimitShape.Ahead(new MinimumGap(PathwayFixtures.elapsed(7)), PUBLICATION);
     return PathwayFixtures.duty(
-            "copy", "Copy sent", "NS-P-01", PathwayFixtures.DIRECTOR, StepGuard.none())
+            "copy", "Copy sent", "NS-P-01", PathwayFixtures.DIRECTOR, Guards.none())
         .by(TimeLimitFixtures.limit("NS-H-30", ahead))
         .step();
   }
 
   private static Step publish() {
     return PathwayFixtures.duty(
-            "publish", "Publish the report", "NS-P-02", PathwayFixtures.DIRECTOR, StepGuard.none())
+            "publish", "Publish the report", "NS-P-02", PathwayFixtures.DIRECTOR, Guards.none())
         .step();
   }
 
@@ -165,7 +165,7 @@ class MinimumGapStepTest {
         CaseScenario.referredWith(
             decision(),
             PathwayFixtures.duty(
-                    "papers", "Papers out", "NS-P-03", PathwayFixtures.DIRECTOR, StepGuard.none())
+                    "papers", "Papers out", "NS-P-03", PathwayFixtures.DIRECTOR, Guards.none())
                 .by(
                     TimeLimitFixtures.limit(
                         "NS-H-31",

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.Months;
 import org.candour.domain.time.Recurrence;
@@ -29,8 +29,7 @@ class NoRemainingWorkTest {
   private static final String BEGINS = "Mon 2 Mar 2026 9:00";
 
   private static Step simple(String id) {
-    return PathwayFixtures.duty(
-            id, "Do " + id, "X-" + id, PathwayFixtures.MANAGER, StepGuard.none())
+    return PathwayFixtures.duty(id, "Do " + id, "X-" + id, PathwayFixtures.MANAGER, Guards.none())
         .step();
   }
 
@@ -41,7 +40,7 @@ class NoRemainingWorkTest {
             PathwayFixtures.REFERRAL,
             Optional.empty());
     return PathwayFixtures.duty(
-            "news", "Tell the family", "X-news", PathwayFixtures.MANAGER, StepGuard.none())
+            "news", "Tell the family", "X-news", PathwayFixtures.MANAGER, Guards.none())
         .by(TimeLimitFixtures.limit("X-again", again))
         .step();
   }

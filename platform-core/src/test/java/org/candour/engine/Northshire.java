@@ -37,6 +37,7 @@ import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.EscalationLevelFixture;
 import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.NoResponseRule;
 import org.candour.domain.pathway.Owner;
@@ -175,7 +176,7 @@ public final class Northshire {
 
   /** The first version, with a case duty for the director to notify a death. */
   public static Framework notifyingDeaths() {
-    StepGuard died = new StepGuard(Optional.of(DIED), List.of());
+    StepGuard died = Guards.of(Optional.of(DIED), List.of());
     return withCaseDuties(
         FIRST,
         PathwayFixtures.duty("death", "Notify the death", "NS-K-01", PathwayFixtures.DIRECTOR, died)
@@ -249,8 +250,7 @@ public final class Northshire {
     Framework framework = FIRST;
     Map<String, Field> facts = new LinkedHashMap<>(framework.facts());
     facts.put("adopted", personal("adopted", "The child was adopted", FieldKind.YES_NO));
-    StepGuard adopted =
-        new StepGuard(Optional.of(yes("adopted", "the child was adopted")), List.of());
+    StepGuard adopted = Guards.of(Optional.of(yes("adopted", "the child was adopted")), List.of());
     ReviewType rapid = framework.reviews().get("rapid");
     Map<String, ReviewType> reviews = new LinkedHashMap<>(framework.reviews());
     reviews.put(
@@ -265,7 +265,7 @@ public final class Northshire {
             rapid.referral(),
             List.of(
                 PathwayFixtures.duty(
-                        "look", "Look at it", "NS-K-21", PathwayFixtures.MANAGER, StepGuard.none())
+                        "look", "Look at it", "NS-K-21", PathwayFixtures.MANAGER, Guards.none())
                     .step(),
                 PathwayFixtures.duty(
                         "court", "Tell the court", "NS-K-22", PathwayFixtures.MANAGER, adopted)

@@ -20,6 +20,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.form.Replacement;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ReviewTypeFixture;
@@ -104,7 +105,7 @@ public final class PathwayFixtures {
     ReviewType plain = withRestrictableReturns();
     List<Step> steps = new ArrayList<>(plain.steps());
     steps.add(
-        duty("account", "Agree an account", "NS-K-20", MANAGER, StepGuard.none())
+        duty("account", "Agree an account", "NS-K-20", MANAGER, Guards.none())
             .asking(
                 must(SUMMARY, rule("NS-K-21", "The facts are recorded."))
                     .replacedBy(Replacement.REPORT))
@@ -182,14 +183,14 @@ public final class PathwayFixtures {
 
   private static Step notice() {
     Limit five = new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_0);
-    return duty("notice", "Notify the national panel", "NS-K-01", DIRECTOR, StepGuard.none())
+    return duty("notice", "Notify the national panel", "NS-K-01", DIRECTOR, Guards.none())
         .by(within("NS-H-01", five, AWARE))
         .asking(mustBe(CHECKED, rule("NS-K-02", "Every agency is asked first."), "yes"))
         .step();
   }
 
   private static Step request() {
-    return duty("request", "Ask the agencies", "NS-K-03", MANAGER, StepGuard.none())
+    return duty("request", "Ask the agencies", "NS-K-03", MANAGER, Guards.none())
         .by(within("NS-H-02", new Hours(24), REFERRAL))
         .requesting("returns")
         .step();
@@ -236,13 +237,13 @@ public final class PathwayFixtures {
             "Send the incident log",
             "NS-K-05",
             new Owner.OfAgency("police", "Northshire Police"),
-            StepGuard.none())
+            Guards.none())
         .by(target("NS-H-05", new Days(3), REFERRAL))
         .step();
   }
 
   private static Step family() {
-    StepGuard died = new StepGuard(Optional.of(yes("died", "the child died")), List.of());
+    StepGuard died = Guards.of(Optional.of(yes("died", "the child died")), List.of());
     return duty("family", "Tell the family", "NS-K-06", DIRECTOR, died)
         .by(within("NS-H-09", new Days(14), new DeadlineAnchor.FactDate("funeral", "the funeral")))
         .step();
@@ -250,7 +251,7 @@ public final class PathwayFixtures {
 
   private static Step commission() {
     StepGuard guard =
-        new StepGuard(
+        Guards.of(
             Optional.empty(),
             List.of(new After("what-next", Set.of("review")), new After("national", Set.of())));
     TimeLimitShape byCase = new TimeLimitShape.SetByCase("The panel sets the day for each review.");
@@ -288,7 +289,7 @@ public final class PathwayFixtures {
             "forum-decides",
             "What the forum decides",
             rule("NS-I-09", "The forum decides."),
-            StepGuard.none(),
+            Guards.none(),
             List.of(),
             new Owner.OfBody("forum", "the Learning Forum"),
             List.of(),
@@ -334,7 +335,7 @@ public final class PathwayFixtures {
   }
 
   static StepGuard after(String step) {
-    return new StepGuard(Optional.empty(), List.of(new After(step, Set.of())));
+    return Guards.of(Optional.empty(), List.of(new After(step, Set.of())));
   }
 
   public static DutyBuilder duty(

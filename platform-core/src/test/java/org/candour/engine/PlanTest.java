@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
@@ -71,7 +71,7 @@ class PlanTest {
     Step.Decision plain = (Step.Decision) DecisionFixtures.whatNext();
     CaseScenario gentle =
         CaseScenario.referredWith(
-            RecordCopy.with(plain, Map.of("guard", StepGuard.none(), "limits", List.of(warns))));
+            RecordCopy.with(plain, Map.of("guard", Guards.none(), "limits", List.of(warns))));
 
     CaseScenario planned = gentle.by(PeopleFixtures.MANAGER).does(planned("Tue 24 Mar 2026"));
     assertEquals(1, planned.flagged(EntryFlag.Kind.NOTE).size());

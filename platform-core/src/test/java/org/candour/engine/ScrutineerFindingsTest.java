@@ -11,12 +11,12 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +61,7 @@ class ScrutineerFindingsTest {
             ScrutinyRules.NONE,
             Optional.empty());
     Step step =
-        PathwayFixtures.duty("audit", "Audit the files", "NS-K-30", owner, StepGuard.none()).step();
+        PathwayFixtures.duty("audit", "Audit the files", "NS-K-30", owner, Guards.none()).step();
     ReviewType type =
         RecordCopy.with(
             review,

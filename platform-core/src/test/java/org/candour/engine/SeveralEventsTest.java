@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.pathway.DeadlineAnchor;
-import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.Days;
 import org.candour.engine.assessment.StepDeadline;
@@ -22,13 +22,11 @@ class SeveralEventsTest {
 
   private final CaseScenario story =
       CaseScenario.referredWith(
-          PathwayFixtures.duty("one", "One", "NS-D-01", PathwayFixtures.DIRECTOR, StepGuard.none())
+          PathwayFixtures.duty("one", "One", "NS-D-01", PathwayFixtures.DIRECTOR, Guards.none())
               .step(),
-          PathwayFixtures.duty(
-                  "other", "Other", "NS-D-02", PathwayFixtures.DIRECTOR, StepGuard.none())
+          PathwayFixtures.duty("other", "Other", "NS-D-02", PathwayFixtures.DIRECTOR, Guards.none())
               .step(),
-          PathwayFixtures.duty(
-                  "then", "Then", "NS-D-03", PathwayFixtures.DIRECTOR, StepGuard.none())
+          PathwayFixtures.duty("then", "Then", "NS-D-03", PathwayFixtures.DIRECTOR, Guards.none())
               .by(
                   TimeLimitFixtures.limit(
                       "NS-H-50",

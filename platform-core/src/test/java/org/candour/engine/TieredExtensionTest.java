@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimit.Extension;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -37,7 +37,7 @@ class TieredExtensionTest {
   private final CaseScenario story =
       CaseScenario.referredWith(
           PathwayFixtures.duty(
-                  "report", "Report in", "NS-D-01", PathwayFixtures.MANAGER, StepGuard.none())
+                  "report", "Report in", "NS-D-01", PathwayFixtures.MANAGER, Guards.none())
               .by(
                   new TimeLimit(
                       RuleFixtures.rule("NS-H-40", "Within 7 days."),

@@ -32,7 +32,6 @@ class CaseListTest {
     assertEquals(opened.subList(0, 25), first.rows().stream().map(CaseRow::id).toList());
     assertEquals(opened.subList(25, 27), second.rows().stream().map(CaseRow::id).toList());
     assertEquals(27, first.total());
-    assertEquals(2, second.pages());
   }
 
   @Test

@@ -57,7 +57,10 @@ class DueDatesTest {
     replace(db, db.openCase(db.here()), List.of(due("a", 0), due("b", 1)));
     List<String> rules =
         db
-            .get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, DueFilter.overdueAt(NOW), 1))
+            .get(
+                tx ->
+                    tx.dueDates()
+                        .next(db.here(), TestStore.ALL, DueFilter.overdueAt(NOW), 0, DueItem.PAGE))
             .stream()
             .map(item -> item.row().rule())
             .toList();
@@ -77,7 +80,15 @@ class DueDatesTest {
     for (int page = 1; page <= 3; page++) {
       int number = page;
       all.addAll(
-          db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, DueFilter.all(), number)));
+          db.get(
+              tx ->
+                  tx.dueDates()
+                      .next(
+                          db.here(),
+                          TestStore.ALL,
+                          DueFilter.all(),
+                          (number - 1L) * DueItem.PAGE,
+                          DueItem.PAGE)));
     }
     assertEquals(60, all.stream().distinct().count());
     assertEquals(
@@ -118,12 +129,23 @@ class DueDatesTest {
   void is_empty_for_a_user_who_owes_nothing_and_after_its_last_page(TestStore db) {
     replace(db, db.openCase(db.here()), List.of(due("a", 0)));
     DueFilter nobody = DueFilter.all().owedBy(Set.of());
-    assertEquals(List.of(), db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, nobody, 1)));
+    assertEquals(
+        List.of(),
+        db.get(tx -> tx.dueDates().next(db.here(), TestStore.ALL, nobody, 0, DueItem.PAGE)));
     long count = db.get(tx -> tx.dueDates().count(db.here(), TestStore.ALL, nobody));
     assertEquals(0, count);
 
     assertEquals(
-        List.of(), db.get(tx -> tx.dueDates().list(db.here(), TestStore.ALL, DueFilter.all(), 9)));
+        List.of(),
+        db.get(
+            tx ->
+                tx.dueDates()
+                    .next(
+                        db.here(),
+                        TestStore.ALL,
+                        DueFilter.all(),
+                        (9 - 1L) * DueItem.PAGE,
+                        DueItem.PAGE)));
   }
 
   private static DueRow owed(String owes, int hours) {
@@ -189,7 +211,8 @@ class DueDatesTest {
         tx -> {
           Sql sql = ((JpaTx) tx).sql();
           long before = handlerReads(sql);
-          assertEquals(DueItem.PAGE, tx.dueDates().list(db.here(), scope, filter, 1).size());
+          assertEquals(
+              DueItem.PAGE, tx.dueDates().next(db.here(), scope, filter, 0, DueItem.PAGE).size());
           return handlerReads(sql) - before;
         });
   }

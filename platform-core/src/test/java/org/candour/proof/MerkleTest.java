@@ -43,7 +43,7 @@ class MerkleTest {
     "8, 5dc9da79a70659a9ad559cb701ded9a2ab9d823aad2f4960cfe370eff4604328"
   })
   void has_the_roots_that_are_published_for_known_leaves(int many, String root) {
-    assertEquals(root, Merkle.root(hashed(many)).hex());
+    assertEquals(root, root(hashed(many)).hex());
   }
 
   private static List<ByteString> numbered(int many) {
@@ -58,7 +58,7 @@ class MerkleTest {
   void has_an_inclusion_proof_for_every_leaf_that_fails_for_any_other_leaf_or_index() {
     for (int size = 1; size <= 40; size++) {
       List<ByteString> leaves = numbered(size);
-      ByteString root = Merkle.root(leaves);
+      ByteString root = root(leaves);
       for (int i = 0; i < size; i++) {
         List<ByteString> path = Merkle.path(leaves, i);
         assertTrue(Merkle.verifyInclusion(leaves.get(i), i, size, path, root), i + " of " + size);
@@ -82,7 +82,7 @@ class MerkleTest {
     byte[] both = new byte[64];
     System.arraycopy(leaves.get(0).array(), 0, both, 0, 32);
     System.arraycopy(leaves.get(1).array(), 0, both, 32, 32);
-    assertFalse(Merkle.root(leaves).equals(Merkle.leaf(ByteString.of(both))));
+    assertFalse(root(leaves).equals(Merkle.leaf(ByteString.of(both))));
   }
 
   @Test
@@ -97,7 +97,7 @@ class MerkleTest {
         kept.put(new MerkleLeaf(MerkleLeaf.Kind.JOURNAL, id, 1 + chance.nextInt(9), hash, hash));
       }
       List<ByteString> all = kept.leaves().stream().map(MerkleLeaf::leafHash).toList();
-      assertEquals(Merkle.root(all), kept.root(), "round " + round);
+      assertEquals(root(all), kept.root(), "round " + round);
       assertEquals(kept.leaves().stream().sorted().toList(), kept.leaves());
       assertEquals(kept.leaves().stream().mapToLong(MerkleLeaf::sequence).sum(), kept.entries());
     }
@@ -106,5 +106,11 @@ class MerkleTest {
     assertEquals(5, kept.index(key));
     ByteString leaf = kept.leaves().get(5).leafHash();
     assertTrue(Merkle.verifyInclusion(leaf, 5, kept.size(), kept.path(5), kept.root()));
+  }
+
+  private static ByteString root(List<ByteString> leaves) {
+    MerkleFrontier frontier = new MerkleFrontier();
+    leaves.forEach(frontier::add);
+    return frontier.root();
   }
 }

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.candour.config.example.ExampleSuite;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -74,25 +73,6 @@ public final class BundledFrameworks {
     return PARSED.computeIfAbsent(
         Map.entry(partnership, version),
         key -> new FrameworkReader().read(text(partnership, version)).orThrow());
-  }
-
-  /** Returns the examples of the newest version. */
-  public static ExampleSuite examples(PartnershipId partnership) {
-    return examples(partnership, newestVersion(partnership));
-  }
-
-  /** Returns a version's inline examples together with those in its {@code examples.yaml}. */
-  public static ExampleSuite examples(PartnershipId partnership, int version) {
-    FrameworkReadResult reading = new FrameworkReader().read(text(partnership, version));
-    Framework framework = reading.framework().orElseThrow();
-    String beside = examplesText(partnership, version);
-    if (beside.isEmpty()) {
-      return reading.examples();
-    }
-    FrameworkReadResult others =
-        new FrameworkReader().examples(framework, beside.getBytes(StandardCharsets.UTF_8));
-    others.orThrow();
-    return reading.examples().and(others.examples());
   }
 
   /** Returns the text of a version's {@code examples.yaml}, or an empty string if there is none. */

@@ -35,7 +35,7 @@ public class DemoDocumentGenerator implements DemoDocuments {
   private final AttachmentService attachments;
   private final PackService packs;
 
-  private final Optional<DemoReleases> releases;
+  private final DemoReleases releases;
 
   @Inject
   public DemoDocumentGenerator(
@@ -43,24 +43,14 @@ public class DemoDocumentGenerator implements DemoDocuments {
       PackService packs,
       PublicationService publications,
       PublicPageService publicPage) {
-    this(attachments, packs, Optional.of(new DemoReleases(publications, publicPage)));
-  }
-
-  /** Creates a generator that leaves every demo review unpublished. */
-  public DemoDocumentGenerator(AttachmentService attachments, PackService packs) {
-    this(attachments, packs, Optional.empty());
-  }
-
-  private DemoDocumentGenerator(
-      AttachmentService attachments, PackService packs, Optional<DemoReleases> releases) {
     this.attachments = attachments;
     this.packs = packs;
-    this.releases = releases;
+    this.releases = new DemoReleases(publications, publicPage);
   }
 
   @Override
   public Optional<DemoReleases> releases() {
-    return releases;
+    return Optional.of(releases);
   }
 
   @Override

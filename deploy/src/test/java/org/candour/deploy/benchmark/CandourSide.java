@@ -19,6 +19,7 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.DueFilter;
+import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.Store;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.demo.DemoFixture;
@@ -123,7 +124,9 @@ final class CandourSide implements BenchmarkedEngine {
         PAGE,
         store
             .inTransaction(
-                tx -> tx.dueDates().list(WHO.partnership(), BenchmarkFixture.team(), late, 1))
+                tx ->
+                    tx.dueDates()
+                        .next(WHO.partnership(), BenchmarkFixture.team(), late, 0, DueItem.PAGE))
             .size());
   }
 

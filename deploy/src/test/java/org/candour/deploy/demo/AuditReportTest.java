@@ -236,7 +236,7 @@ class AuditReportTest {
   }
 
   private ReportCommand.SaveReportSection section(String id, String text) {
-    return new ReportCommand.SaveReportSection(REVIEW, id, Optional.of(text), 0);
+    return new ReportCommand.SaveReportSection(REVIEW, id, Optional.of(text), 0, Map.of(), false);
   }
 
   private Outcome<AuditReport> save(TenantUser by, String audit, String id, String text) {

@@ -227,7 +227,7 @@ class LateListTest {
         user("mk-together", "imran-qureshi"),
         closed,
         new ScrutinyCommand.NoteScrutiny(
-            ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, "Why no review?"));
+            ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, "Why no review?", Optional.empty()));
 
     assertThat(list(MEMBER).items())
         .filteredOn(item -> item.reference().equals(closed))

@@ -316,7 +316,8 @@ class ScrutinyAuditTest {
       complete(IMRAN, audit, position);
     }
     long revision =
-        work(IMRAN, audit, new SaveScrutinyReport("", "Themes recur.", List.of(), 0)).revision();
+        work(IMRAN, audit, new SaveScrutinyReport("", "Themes recur.", List.of(), 0, false))
+            .revision();
     assertThat(isDue(GRACE, "scrutiny-exercise")).isTrue();
     work(IMRAN, audit, new SubmitScrutinyReport(revision));
 
@@ -367,7 +368,7 @@ class ScrutinyAuditTest {
                   "learning-acted-on",
                   new Value.YesNo(true))));
     }
-    work(IMRAN, audit, new SaveScrutinyReport("", "", List.of("Ask housing."), 0));
+    work(IMRAN, audit, new SaveScrutinyReport("", "", List.of("Ask housing."), 0, false));
     List<ReviewStatus> referred =
         casework.lists().cases(GRACE, "MK-", 1).rows().stream()
             .map(row -> firstReview(row.reference()))
@@ -442,26 +443,31 @@ class ScrutinyAuditTest {
   private void no_one_else_reads_the_draft_and_only_submitting_meets_the_duty() {
     String audit = begin(IMRAN, "decision-audit");
     ScrutinyAuditView.Work work =
-        work(IMRAN, audit, new SaveScrutinyReport("", "Quixotic.", List.of(), 0));
+        work(IMRAN, audit, new SaveScrutinyReport("", "Quixotic.", List.of(), 0, false));
 
     assertThat(audits.view(IMRAN, audit).orElseThrow().status())
         .isEqualTo(work.completed() + " of " + work.total() + " cases audited");
     assertThat(work.completed()).isBetween(1L, work.total() - 1);
     assertThat(refusal(attempt(IMRAN, audit, new SubmitScrutinyReport(work.revision()))))
         .startsWith("You have completed");
-    assertThat(refusal(attempt(IMRAN, audit, new SaveScrutinyReport("", "Stale.", List.of(), 0))))
+    assertThat(
+            refusal(
+                attempt(IMRAN, audit, new SaveScrutinyReport("", "Stale.", List.of(), 0, false))))
         .contains("another window");
     assertThat(
             refusal(
                 attempt(
                     IMRAN,
                     audit,
-                    new SaveScrutinyReport("", "As in KE-2026-0001.", List.of(), work.revision()))))
+                    new SaveScrutinyReport(
+                        "", "As in KE-2026-0001.", List.of(), work.revision(), false))))
         .contains("this partnership");
     assertThat(
             refusal(
                 attempt(
-                    GRACE, audit, new SaveScrutinyReport("", "Mine.", List.of(), work.revision()))))
+                    GRACE,
+                    audit,
+                    new SaveScrutinyReport("", "Mine.", List.of(), work.revision(), false))))
         .startsWith("Only");
     assertThat(
             refusal(
@@ -495,7 +501,8 @@ class ScrutinyAuditTest {
         .filter(sampled -> sampled.state() == CaseState.NOT_STARTED)
         .forEach(sampled -> complete(IMRAN, audit, sampled.position()));
     long empty =
-        work(IMRAN, audit, new SaveScrutinyReport("", " ", List.of(), work.revision())).revision();
+        work(IMRAN, audit, new SaveScrutinyReport("", " ", List.of(), work.revision(), false))
+            .revision();
     assertThat(refusal(attempt(IMRAN, audit, new SubmitScrutinyReport(empty))))
         .contains("conclusions");
 
@@ -510,7 +517,10 @@ class ScrutinyAuditTest {
             .names()
             .get(0);
     long naming =
-        work(IMRAN, audit, new SaveScrutinyReport("", name + " was missed.", List.of(), empty))
+        work(
+                IMRAN,
+                audit,
+                new SaveScrutinyReport("", name + " was missed.", List.of(), empty, false))
             .revision();
     assertThat(refusal(attempt(IMRAN, audit, new SubmitScrutinyReport(naming))))
         .contains("may identify", name);
@@ -518,7 +528,7 @@ class ScrutinyAuditTest {
         work(
                 IMRAN,
                 audit,
-                new SaveScrutinyReport("", "Sound.", List.of("Ask housing.", " "), naming))
+                new SaveScrutinyReport("", "Sound.", List.of("Ask housing.", " "), naming, false))
             .revision();
     work(IMRAN, audit, new SubmitScrutinyReport(revision));
 
@@ -549,7 +559,10 @@ class ScrutinyAuditTest {
         .contains("cannot be corrected");
     assertThat(
             refusal(
-                attempt(IMRAN, audit, new SaveScrutinyReport("", "Later.", List.of(), revision))))
+                attempt(
+                    IMRAN,
+                    audit,
+                    new SaveScrutinyReport("", "Later.", List.of(), revision, false))))
         .contains("has been submitted");
   }
 
@@ -664,7 +677,7 @@ class ScrutinyAuditTest {
     work(IMRAN_IN_KENT, audit, new TakeScrutinySample(RECENT, 5, "1", true));
     String submitted = audits.view(IMRAN_IN_KENT, audit).orElseThrow().previous().get(0).audit();
     assertThat(audits.worksheet(IMRAN_IN_KENT, submitted, 1).orElseThrow().blind()).isFalse();
-    work(IMRAN_IN_KENT, audit, new SaveScrutinyReport("", "Unfinished.", List.of(), 0));
+    work(IMRAN_IN_KENT, audit, new SaveScrutinyReport("", "Unfinished.", List.of(), 0, false));
     TenantUser successor = user("kent", "successor");
     String appointment =
         casework
@@ -789,7 +802,8 @@ class ScrutinyAuditTest {
             work(
                     chair,
                     audit,
-                    new SaveScrutinyReport("", "Why none?", List.of("Check the threshold."), 0))
+                    new SaveScrutinyReport(
+                        "", "Why none?", List.of("Check the threshold."), 0, false))
                 .revision()));
     assertThat(audits.paper(chair, audit).orElseThrow().passages().toString())
         .contains(

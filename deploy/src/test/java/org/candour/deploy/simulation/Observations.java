@@ -20,7 +20,6 @@ import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.cases.letters.Addressee;
-import org.candour.application.cases.letters.LettersView;
 import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.WordForm;
@@ -149,8 +148,7 @@ final class Observations {
   }
 
   private void addLetters(TenantUser user, CaseView view, Map<String, Object> seen) {
-    for (Addressee to :
-        casework.letters().of(user, view.reference()).map(LettersView::to).orElse(List.of())) {
+    for (Addressee to : Addressee.all(view)) {
       String review = to.review().review();
       casework
           .letters()

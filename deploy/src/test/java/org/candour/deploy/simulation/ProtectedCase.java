@@ -85,7 +85,12 @@ final class ProtectedCase {
     agreeAction();
     ReportCommand quote =
         new ReportCommand.SaveReportSection(
-            REVIEW, "analysis", Optional.of(sister + " was at home. “" + answer + "”"), 0);
+            REVIEW,
+            "analysis",
+            Optional.of(sister + " was at home. “" + answer + "”"),
+            0,
+            Map.of(),
+            false);
     Attempts.submit(world.casework().reports()::execute, manager, reference, quote);
   }
 

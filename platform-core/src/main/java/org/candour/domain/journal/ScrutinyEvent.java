@@ -25,10 +25,6 @@ public sealed interface ScrutinyEvent extends JournalEvent {
       FINDING
     }
 
-    public ScrutinyNoted(Note note, Map<String, Value> answers) {
-      this(note, Optional.empty(), answers);
-    }
-
     public ScrutinyNoted {
       answers = Map.copyOf(answers);
     }

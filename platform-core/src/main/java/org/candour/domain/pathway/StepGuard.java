@@ -52,21 +52,6 @@ public record StepGuard(
     answered = List.copyOf(answered);
   }
 
-  /** Creates a guard for a step that no longer applies once the review ends. */
-  public StepGuard(Optional<Criterion> onlyWhen, List<After> after) {
-    this(
-        onlyWhen,
-        after,
-        false,
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        Optional.empty(),
-        StepItems.NONE,
-        false);
-  }
-
   /**
    * A prerequisite step.
    *
@@ -91,10 +76,5 @@ public record StepGuard(
     return either.isEmpty() && answered.isEmpty()
         ? after.stream()
         : Stream.of(after, either, answered).flatMap(List::stream);
-  }
-
-  /** Returns the guard of a step that always applies and can begin at once. */
-  public static StepGuard none() {
-    return new StepGuard(Optional.empty(), List.of());
   }
 }

@@ -13,10 +13,6 @@ public record Threshold(int part, int whole, boolean more) {
     }
   }
 
-  public static Threshold atLeast(int part, int whole) {
-    return new Threshold(part, whole, false);
-  }
-
   /** Creates a threshold of at least an absolute number. */
   public static Threshold number(int number) {
     return new Threshold(number, 0, false);

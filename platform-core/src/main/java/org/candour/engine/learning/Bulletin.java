@@ -34,10 +34,6 @@ public record Bulletin(
     return edition.event().review();
   }
 
-  public String title() {
-    return edition.content().title();
-  }
-
   /** Whether an agency has yet to confirm that it has briefed its staff. */
   public boolean awaits(String agency) {
     return agencies.contains(agency) && !briefings.containsKey(agency);

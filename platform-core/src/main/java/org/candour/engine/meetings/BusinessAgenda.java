@@ -95,11 +95,6 @@ public final class BusinessAgenda {
     return at(meeting).stream().filter(item -> item.id().equals(id)).findFirst();
   }
 
-  /** Returns the items that wait for a meeting to be booked. */
-  public List<BusinessItem> waiting() {
-    return items.stream().filter(item -> item.meeting().isEmpty()).toList();
-  }
-
   /** Returns every item, once for each meeting that it came before. */
   public List<BusinessItem> all() {
     return List.copyOf(items);

@@ -115,12 +115,6 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
   }
 
   @Override
-  public List<DueItem> list(
-      PartnershipId partnership, AccessScope scope, DueFilter filter, int number) {
-    return next(partnership, scope, filter, (number - 1L) * DueItem.PAGE, DueItem.PAGE);
-  }
-
-  @Override
   public List<DueItem> next(
       PartnershipId partnership, AccessScope scope, DueFilter filter, long before, int maximum) {
     return new DueQuery(partnership, scope, filter).rows(sql, before, maximum);

@@ -24,11 +24,11 @@ import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ReviewTypeFixture;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.AtInstant;
@@ -77,7 +77,7 @@ class BodyCalendarDeadlineTest {
                 "Paper for the Board",
                 rapid.rule(),
                 new Owner.HolderOf("manager", "Manager"),
-                StepGuard.none())
+                Guards.none())
             .by(limit)
             .step());
     return Northshire.version(

@@ -22,11 +22,11 @@ class FilledSeatShareTest {
       new CombinedQuorum(
           List.of(
               new ShareOfFilled(
-                  Threshold.atLeast(1, 2),
+                  new Threshold(1, 2, false),
                   SeatClass.tagged(STATUTORY, "the statutory partners"),
                   RemoteAttendanceRule.COUNTS),
               new ShareOfFilled(
-                  Threshold.atLeast(1, 3),
+                  new Threshold(1, 3, false),
                   SeatClass.others(STATUTORY, "the statutory partners"),
                   RemoteAttendanceRule.COUNTS)));
 

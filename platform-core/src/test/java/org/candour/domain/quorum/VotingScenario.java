@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.Seat;
 import org.candour.domain.body.SeatFixture;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Poll;
 import org.candour.domain.quorum.vote.Vote;
@@ -61,7 +62,8 @@ public record VotingScenario(List<Seat> seats, List<Attendee> present, List<Vote
   }
 
   public VoteVerdict evaluate(Voting voting) {
-    return voting.evaluate(new Poll(seats, present, votes));
+    return voting.evaluate(
+        new Poll(seats, present, votes, Optional.empty(), Optional.empty(), Facts.none()));
   }
 
   private static Optional<Seat> seat(Attendee attendee) {

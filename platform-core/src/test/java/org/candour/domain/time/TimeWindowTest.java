@@ -22,10 +22,10 @@ class TimeWindowTest {
 
   @Test
   void is_open_from_the_first_instant_of_its_first_day_to_the_last_of_its_last() {
-    assertFalse(window.contains(at("Tue 3 Mar 2026 23:59")));
-    assertTrue(window.contains(at("Wed 4 Mar 2026 0:00")));
-    assertTrue(window.contains(at("Mon 9 Mar 2026 23:59")));
-    assertFalse(window.contains(at("Tue 10 Mar 2026 0:00")));
+    assertFalse(contains(window, at("Tue 3 Mar 2026 23:59")));
+    assertTrue(contains(window, at("Wed 4 Mar 2026 0:00")));
+    assertTrue(contains(window, at("Mon 9 Mar 2026 23:59")));
+    assertFalse(contains(window, at("Tue 10 Mar 2026 0:00")));
   }
 
   @Test
@@ -33,9 +33,9 @@ class TimeWindowTest {
     WindowCalculation mixed =
         new TimeWindow(hours(48), weeks(1)).from(at("Mon 2 Mar 2026 10:00"), ENGLAND_AND_WALES);
 
-    assertTrue(mixed.tooEarly(at("Wed 4 Mar 2026 9:59")));
-    assertTrue(mixed.contains(at("Wed 4 Mar 2026 10:00")));
-    assertTrue(mixed.isLate(on("Tue 10 Mar 2026")));
+    assertTrue(mixed.opens().tooEarly(at("Wed 4 Mar 2026 9:59")));
+    assertTrue(contains(mixed, at("Wed 4 Mar 2026 10:00")));
+    assertTrue(mixed.closes().isLate(on("Tue 10 Mar 2026")));
   }
 
   @Test
@@ -44,7 +44,7 @@ class TimeWindowTest {
         new TimeWindow(workingDays(3), workingDays(3))
             .from(on("Mon 2 Mar 2026"), ENGLAND_AND_WALES);
 
-    assertTrue(day.contains(on("Thu 5 Mar 2026")));
+    assertTrue(contains(day, on("Thu 5 Mar 2026")));
   }
 
   @Test
@@ -61,5 +61,9 @@ class TimeWindowTest {
     assertEquals(
         "between 7 working days and 3 weeks",
         new TimeWindow(workingDays(7), weeks(3)).displayText());
+  }
+
+  private static boolean contains(WindowCalculation window, EventTime when) {
+    return !window.opens().tooEarly(when) && !window.closes().isLate(when);
   }
 }

@@ -18,10 +18,10 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.CaseScenario;
 import org.candour.engine.DecisionFixtures;
@@ -67,7 +67,7 @@ public class CaseVisibilityFilterTest {
         id,
         id,
         rule("NS-V-01", "Each says it without knowing the other's view."),
-        StepGuard.none(),
+        Guards.none(),
         List.of(),
         owner,
         List.of(may(field("places", "Number of homes lived in", FieldKind.NUMBER))),

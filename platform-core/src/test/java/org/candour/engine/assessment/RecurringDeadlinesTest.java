@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.EntryFlag;
-import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.Months;
 import org.candour.domain.time.Recurrence;
@@ -34,11 +34,11 @@ class RecurringDeadlinesTest {
             Optional.of("sign-off"));
     return CaseScenario.referredWith(
         PathwayFixtures.duty(
-                "meeting", "Panel met", "NS-D-01", PathwayFixtures.DIRECTOR, StepGuard.none())
+                "meeting", "Panel met", "NS-D-01", PathwayFixtures.DIRECTOR, Guards.none())
             .by(TimeLimitFixtures.limit("NS-D-02", again))
             .step(),
         PathwayFixtures.duty(
-                "sign-off", "Signed off", "NS-D-03", PathwayFixtures.DIRECTOR, StepGuard.none())
+                "sign-off", "Signed off", "NS-D-03", PathwayFixtures.DIRECTOR, Guards.none())
             .step());
   }
 

@@ -15,6 +15,7 @@ import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.DueFilter;
+import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.MeetingItemRow;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.PageOfCases;
@@ -78,12 +79,15 @@ class CaseAccessSqlTest {
   private static long listed(TestStore db, AccessScope scope) {
     PageOfCases page = db.get(tx -> tx.cases().list(db.here(), scope, CaseFilter.all(), 1));
     assertEquals(page.rows().size(), page.total());
-    int due = db.get(tx -> tx.dueDates().list(db.here(), scope, DueFilter.all(), 1)).size();
+    int due =
+        db.get(tx -> tx.dueDates().next(db.here(), scope, DueFilter.all(), 0, DueItem.PAGE)).size();
     long counted = db.get(tx -> tx.dueDates().count(db.here(), scope, DueFilter.all()));
     assertEquals(page.total(), due);
     assertEquals(page.total(), counted);
     DueFilter dueFilter = DueFilter.all().owedBy(Set.of("lead"));
-    assertEquals(counted, db.get(tx -> tx.dueDates().list(db.here(), scope, dueFilter, 1)).size());
+    assertEquals(
+        counted,
+        db.get(tx -> tx.dueDates().next(db.here(), scope, dueFilter, 0, DueItem.PAGE)).size());
     assertEquals(counted, (long) db.get(tx -> tx.dueDates().count(db.here(), scope, dueFilter)));
     return page.total();
   }

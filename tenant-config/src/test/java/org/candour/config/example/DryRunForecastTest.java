@@ -87,7 +87,7 @@ class DryRunForecastTest {
     if (BundledFrameworks.newestVersion(partnership) > 1) {
       Framework first = BundledFrameworks.framework(partnership, 1);
       Framework second = BundledFrameworks.framework(partnership, 2);
-      compared(first, second, runExamples(first, BundledFrameworks.examples(partnership, 1)));
+      compared(first, second, runExamples(first, BundledExamples.suiteOf(partnership, 1)));
     }
   }
 

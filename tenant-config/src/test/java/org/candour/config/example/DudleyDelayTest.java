@@ -33,7 +33,7 @@ class DudleyDelayTest {
 
   private static ExampleCase commissioned(int version) {
     return ExampleCase.after(
-            BundledFrameworks.examples(DUDLEY, version),
+            BundledExamples.suiteOf(DUDLEY, version),
             "commissioned",
             BundledFrameworks.framework(DUDLEY, version))
         .orElseThrow();

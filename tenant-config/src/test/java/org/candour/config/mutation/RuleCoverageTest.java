@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.calendar.BankHolidays;
+import org.candour.config.example.BundledExamples;
 import org.candour.config.example.ExampleResult;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
@@ -55,7 +56,7 @@ class RuleCoverageTest {
       Framework framework = BundledFrameworks.framework(partnership, version);
       assertEquals(
           List.of(),
-          BundledFrameworks.examples(partnership, version)
+          BundledExamples.suiteOf(partnership, version)
               .run(framework, BankHolidays.of(framework.bankHolidays()))
               .stream()
               .filter(result -> !result.passed())

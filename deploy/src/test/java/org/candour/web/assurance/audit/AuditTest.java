@@ -227,7 +227,7 @@ class AuditTest {
     String audit = sentToSchoolsAndPolice();
 
     assertRefused(
-        execute(SCHOOLS, audit, new AnswerAudit("education", FIRST, List.of(), false, true)),
+        execute(SCHOOLS, audit, new AnswerAudit("education", FIRST, List.of(), false, true, false)),
         "Question 1 has no answer",
         "Question 7 has no answer");
     assertRefused(answerForSchools(SCHOOLS, audit, "voice", "Yes."), "more than a yes or no");
@@ -255,6 +255,7 @@ class AuditTest {
                 "education",
                 FIRST,
                 List.of(given("voice", "Seen alone twice.", "")),
+                false,
                 false,
                 false)));
 
@@ -530,7 +531,9 @@ class AuditTest {
         .isEqualTo("Partly met");
     assertRefused(
         execute(
-            ACADEMY, first, new AnswerAudit("org-1", AuditSubject.SELF, List.of(), false, true)),
+            ACADEMY,
+            first,
+            new AnswerAudit("org-1", AuditSubject.SELF, List.of(), false, true, false)),
         "moderated");
     String second = selfAssessment(Set.of("org-1", "org-2"));
     AuditFormView next = formOf(ACADEMY, second, "org-1", AuditSubject.SELF);
@@ -581,7 +584,10 @@ class AuditTest {
     int forms = Integer.getInteger("candour.audit.forms", 10);
     for (String school : schools.subList(0, forms)) {
       done(
-          execute(MK_UNIT, audit, new AnswerAudit(school, AuditSubject.SELF, answers, true, true)));
+          execute(
+              MK_UNIT,
+              audit,
+              new AnswerAudit(school, AuditSubject.SELF, answers, true, true, false)));
     }
 
     AuditView view = view(MK_UNIT, audit);
@@ -684,7 +690,7 @@ class AuditTest {
   }
 
   private static AuditCommand evidenced(String agency, String subject, Given answer) {
-    return new AnswerAudit(agency, subject, List.of(answer), true, true);
+    return new AnswerAudit(agency, subject, List.of(answer), true, true, false);
   }
 
   private static AuditFormView formOf(

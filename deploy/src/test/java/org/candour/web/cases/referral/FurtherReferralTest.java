@@ -375,7 +375,9 @@ class FurtherReferralTest {
         new Selection(
             new PersonQuery(List.of(name), Optional.of(born)),
             Map.of(new RecordId(RecordId.Kind.CASE, reference), Selection.Scope.WHOLE),
-            Set.of());
+            Set.of(),
+            Map.of(),
+            Map.of());
     return desk.casework
         .subjectAccess()
         .redactedCopy(mo, selection, List.of())

@@ -401,7 +401,9 @@ class PublicReferralTest {
         new Selection(
             new PersonQuery(List.of("Una Birch"), Optional.empty()),
             Map.of(id, Selection.Scope.WHOLE),
-            Set.of());
+            Set.of(),
+            Map.of(),
+            Map.of());
     var service = desk.casework.subjectAccess();
 
     assertThat(
@@ -426,7 +428,9 @@ class PublicReferralTest {
         new Selection(
             new PersonQuery(List.of("Una Birch"), Optional.empty()),
             Map.of(new RecordId(RecordId.Kind.REFERRAL, referral), Selection.Scope.WHOLE),
-            Set.of());
+            Set.of(),
+            Map.of(),
+            Map.of());
     ByteArrayOutputStream bundle = new ByteArrayOutputStream();
     var service = desk.casework.subjectAccess();
     (redact.isEmpty()

@@ -16,17 +16,6 @@ import org.candour.document.write.pdf.GeneratedPaper;
  */
 public record LetterService(QueryRunner queries) {
 
-  /** Returns the possible recipients. */
-  public Optional<LettersView> of(TenantUser user, String reference) {
-    return queries.ofCase(
-        user,
-        ReadKind.CASE,
-        reference,
-        (request, opened) ->
-            ifDeclared(new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
-                .map(view -> new LettersView(view, Addressee.all(view))));
-  }
-
   /**
    * Generates a letter.
    *

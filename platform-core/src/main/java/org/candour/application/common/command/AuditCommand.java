@@ -60,12 +60,7 @@ public sealed interface AuditCommand extends Command {
       boolean restUnavailable,
       boolean send,
       boolean namesChecked)
-      implements AuditCommand {
-    public AnswerAudit(
-        String agency, String subject, List<Given> answers, boolean restUnavailable, boolean send) {
-      this(agency, subject, answers, restUnavailable, send, false);
-    }
-  }
+      implements AuditCommand {}
 
   /** Records moderated grades. Each one's evidence is the reason for it. */
   @Stored("ModerateAudit")

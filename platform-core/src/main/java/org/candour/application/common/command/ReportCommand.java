@@ -39,10 +39,6 @@ public sealed interface ReportCommand extends Command {
       answers = answers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(answers));
     }
 
-    public SaveReportSection(String review, String section, Optional<String> text, long revision) {
-      this(review, section, text, revision, Map.of(), false);
-    }
-
     public SaveReportSection(
         String review,
         String section,

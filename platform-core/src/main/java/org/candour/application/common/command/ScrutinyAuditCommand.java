@@ -51,12 +51,7 @@ public sealed interface ScrutinyAuditCommand extends Command {
       List<String> recommendations,
       long revision,
       boolean markdown)
-      implements ScrutinyAuditCommand {
-    public SaveScrutinyReport(
-        String findings, String conclusions, List<String> recommendations, long revision) {
-      this(findings, conclusions, recommendations, revision, false);
-    }
-  }
+      implements ScrutinyAuditCommand {}
 
   /**
    * Submits the draft, provided that this is its latest revision.

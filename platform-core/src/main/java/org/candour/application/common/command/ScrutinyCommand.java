@@ -11,11 +11,7 @@ public sealed interface ScrutinyCommand extends CaseCommand {
   @Stored("NoteScrutiny")
   @CommandLabel("Add a scrutiny note")
   record NoteScrutiny(Note note, String text, Optional<ChallengeSubject> about)
-      implements ScrutinyCommand {
-    public NoteScrutiny(Note note, String text) {
-      this(note, text, Optional.empty());
-    }
-  }
+      implements ScrutinyCommand {}
 
   /** Responds to the scrutineer's challenge with the given sequence number. */
   @Stored("AnswerChallenge")

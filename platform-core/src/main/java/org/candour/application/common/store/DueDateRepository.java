@@ -33,12 +33,9 @@ public interface DueDateRepository {
       PartnershipId partnership, AccessScope scope, DueFilter filter, List<String> caseIds);
 
   /**
-   * Returns page {@code number} (from 1) of 25 deadlines with their case references, soonest first,
-   * in cases that the caller has access to.
+   * Returns up to {@code maximum} deadlines from {@code offset} with their case references, soonest
+   * first, in cases that the caller has access to.
    */
-  List<DueItem> list(PartnershipId partnership, AccessScope scope, DueFilter filter, int number);
-
-  /** Like {@link #list}, but returns up to {@code maximum} deadlines from offset {@code offset}. */
   List<DueItem> next(
       PartnershipId partnership, AccessScope scope, DueFilter filter, long offset, int maximum);
 }

@@ -10,8 +10,4 @@ public record PageOfCases(List<CaseRow> rows, int number, long total) {
   public PageOfCases {
     rows = List.copyOf(rows);
   }
-
-  public int pages() {
-    return (int) Math.max(1, (total + SIZE - 1) / SIZE);
-  }
 }

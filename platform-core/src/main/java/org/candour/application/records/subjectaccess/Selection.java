@@ -40,11 +40,6 @@ public record Selection(
     inclusions = Map.copyOf(inclusions);
   }
 
-  /** Creates a selection with no choices about the redacted copy. */
-  public Selection(PersonQuery query, Map<RecordId, Scope> records, Set<String> omittedFiles) {
-    this(query, records, omittedFiles, Map.of(), Map.of());
-  }
-
   /** A meeting is never included whole: it concerns other families too. */
   boolean isWhole(RecordId id) {
     return id.kind() != RecordId.Kind.MEETING && records.get(id) == Scope.WHOLE;

@@ -25,16 +25,6 @@ public record Booklet(
     int front,
     List<Part> parts,
     Function<List<Place>, List<FrontSection>> frontSheet) {
-  /** Creates a booklet without a front sheet. */
-  public Booklet(
-      String title,
-      List<Passage> cover,
-      String marking,
-      String number,
-      int front,
-      List<Part> parts) {
-    this(title, cover, marking, number, front, parts, places -> List.of());
-  }
 
   public Booklet {
     cover = List.copyOf(cover);
@@ -76,11 +66,7 @@ public record Booklet(
      * @param convert whether to use the converter, if there is one. A file that was first printed
      *     without it must be printed so again, to fit its pages.
      */
-    record Attached(String type, FileContent content, boolean convert) implements Body {
-      public Attached(String type, FileContent content) {
-        this(type, content, true);
-      }
-    }
+    record Attached(String type, FileContent content, boolean convert) implements Body {}
 
     /** A file that is known not to be printable. It is listed in the contents and has no pages. */
     record Unprinted(UnprintableReason why) implements Body {}

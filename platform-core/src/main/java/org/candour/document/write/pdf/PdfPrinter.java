@@ -49,12 +49,6 @@ public final class PdfPrinter {
    */
   public record Progress(int parts, int percent) {}
 
-  /** Prints a booklet, with its Office files in a simplified layout. */
-  public Printed print(Booklet booklet, OutputStream out, Consumer<Progress> progress)
-      throws IOException {
-    return print(booklet, Optional.empty(), out, progress);
-  }
-
   /**
    * Prints a booklet and returns the pages of each part.
    *

@@ -29,11 +29,6 @@ public record Poll(
     votes = List.copyOf(votes);
   }
 
-  /** Creates a poll on general business with no recorded chair. */
-  public Poll(List<Seat> seats, List<Attendee> present, List<Vote> votes) {
-    this(seats, present, votes, Optional.empty(), Optional.empty(), Facts.none());
-  }
-
   Poll withVotes(List<Vote> others) {
     return new Poll(seats, present, others, chair, business, facts);
   }

@@ -387,7 +387,7 @@ class AuditSamplerTest {
     at.onCase(
         "sue",
         references(drawn).get(1),
-        new ScrutinyCommand.NoteScrutiny(Note.FINDING, "The letter is missing."));
+        new ScrutinyCommand.NoteScrutiny(Note.FINDING, "The letter is missing.", Optional.empty()));
     assertEquals(
         List.of(0, 1),
         at.sees("sue", drawn).cases().stream().map(SampleView.Drawn::notes).toList());

@@ -71,7 +71,9 @@ class SiblingRecordsTest {
         new Selection(
             new PersonQuery(List.of(requester), Optional.empty()),
             Map.of(new RecordId(RecordId.Kind.CASE, siblings.reference()), scope),
-            Set.of());
+            Set.of(),
+            Map.of(),
+            Map.of());
     return siblings
         .casework()
         .subjectAccess()

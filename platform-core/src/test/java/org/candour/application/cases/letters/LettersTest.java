@@ -183,11 +183,11 @@ class LettersTest {
                 LetterKind.NATIONAL,
                 ""));
     assertTrue(
-        plain
-            .letters()
-            .of(decidedCase.at().user("manager"), decidedCase.reference())
-            .orElseThrow()
-            .to()
+        Addressee.all(
+                plain
+                    .cases()
+                    .view(decidedCase.at().user("manager"), decidedCase.reference())
+                    .orElseThrow())
             .stream()
             .noneMatch(to -> to.kind() == LetterKind.NATIONAL));
   }

@@ -200,7 +200,9 @@ class CaseLinkServiceTest {
         new Selection(
             new PersonQuery(List.of("Evie Hartwell"), Optional.empty()),
             Map.of(new RecordId(RecordId.Kind.CASE, first), Selection.Scope.WHOLE),
-            Set.of());
+            Set.of(),
+            Map.of(),
+            Map.of());
     at.casework()
         .subjectAccess()
         .bundle(scenario.manager(), whole, scenario.attachments())

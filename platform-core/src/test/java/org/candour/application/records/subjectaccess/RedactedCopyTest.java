@@ -178,7 +178,9 @@ class RedactedCopyTest {
             Map.of(
                 new RecordId(RecordId.Kind.MEETING, "panel/" + at.meeting()),
                 Selection.Scope.EXTRACTS),
-            Set.of());
+            Set.of(),
+            Map.of(),
+            Map.of());
     at.minute(SearchScenario.OTHER_BUSINESS, "Flowers for Evie Hartwell went to Quince Lane.");
     assertThat(evie.copy(minutes)).contains("Flowers for Evie Hartwell").doesNotContain("Quince");
   }

@@ -71,7 +71,7 @@ class SubjectAccessTest {
       records.put(caseId(own), Scope.WHOLE);
       records.put(caseId(other), Scope.EXTRACTS);
       records.put(new RecordId(RecordId.Kind.MEETING, "panel/" + at.meeting()), Scope.WHOLE);
-      return new Selection(ZOE, records, omittedFiles);
+      return new Selection(ZOE, records, omittedFiles, Map.of(), Map.of());
     }
 
     /** The bundle's entries; a Word document is given as the XML of all its parts. */
@@ -236,7 +236,9 @@ class SubjectAccessTest {
         new Selection(
             new PersonQuery(List.of("Evie Hartwell"), Optional.empty()),
             Map.of(caseId(at.reference()), Scope.WHOLE),
-            Set.of());
+            Set.of(),
+            Map.of(),
+            Map.of());
 
     for (List<String> redact : List.of(List.<String>of(), List.of("Oscar Hartwell"))) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -56,7 +56,8 @@ class CopiedTextTest {
     done(
         at.execute(
             "manager",
-            new ReportCommand.SaveReportSection(REVIEW, "facts", Optional.empty(), revision)));
+            new ReportCommand.SaveReportSection(
+                REVIEW, "facts", Optional.empty(), revision, Map.of(), false)));
     assertThat(needs()).isEqualTo(Map.of("facts", Need.COPIED));
   }
 

@@ -4,6 +4,7 @@ import static org.candour.application.PanelFixture.done;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
@@ -130,7 +131,9 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
 
   Outcome<ReportView> save(String person, String section, String text, long revision) {
     return execute(
-        person, new ReportCommand.SaveReportSection(REVIEW, section, Optional.of(text), revision));
+        person,
+        new ReportCommand.SaveReportSection(
+            REVIEW, section, Optional.of(text), revision, Map.of(), false));
   }
 
   /** Returns the emails that are sent in the next ten minutes. */

@@ -99,7 +99,7 @@ class ReportQuestionsTest {
         at.execute(
             "manager",
             new ReportCommand.SaveReportSection(
-                REVIEW, SECTION, Optional.empty(), section().revision())));
+                REVIEW, SECTION, Optional.empty(), section().revision(), Map.of(), false)));
     assertThat(section().text()).isEqualTo("Referral: A fall.");
     assertThat(at.view("manager").unchecked().sections()).contains(SECTION);
   }

@@ -230,7 +230,8 @@ class ReportServiceTest {
     at.decided().at().holds("scrutineer", "council");
     at.onCase(
         "scrutineer",
-        new ScrutinyCommand.NoteScrutiny(ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, "Why?"));
+        new ScrutinyCommand.NoteScrutiny(
+            ScrutinyEvent.ScrutinyNoted.Note.CHALLENGE, "Why?", Optional.empty()));
 
     assertThat(((Outcome.Refused<?>) at.execute("manager", submit)).reasons())
         .flatMap(reason -> reason.field().stream().toList())
@@ -427,7 +428,8 @@ class ReportServiceTest {
     assertThat(emptied.isMissing()).isTrue();
 
     ReportCommand redraft =
-        new ReportCommand.SaveReportSection(REVIEW, "facts", Optional.empty(), emptied.revision());
+        new ReportCommand.SaveReportSection(
+            REVIEW, "facts", Optional.empty(), emptied.revision(), Map.of(), false);
     assertThat(section(done(at.execute("manager", redraft)), "facts").text()).isEqualTo(DRAFTED);
   }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
@@ -108,7 +109,9 @@ class AccessiblePdfTest {
         List.of(new Passage.Words("New."), new Passage.Answer("Case", "MK-2026-0007"));
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PRINTER.print(
-        new Booklet("Pack for the panel", cover, MARKING, "Page", 0, List.of(parts)),
+        new Booklet(
+            "Pack for the panel", cover, MARKING, "Page", 0, List.of(parts), places -> List.of()),
+        Optional.empty(),
         out,
         done -> {});
     return save(name, out.toByteArray());

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
@@ -63,14 +64,17 @@ class LongDocumentTest {
         0,
         List.of(
             new Part("", "Answers", "", new Body.Written(answers), 0),
-            new Part("", "Chronology", "", new Body.Written(List.of(table)), 0)));
+            new Part("", "Chronology", "", new Body.Written(List.of(table)), 0)),
+        places -> List.of());
   }
 
   @BeforeAll
   static void print() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     printed =
-        new PdfPrinter().print(booklet(ROWS), out, progress -> PROGRESS.add(progress.percent()));
+        new PdfPrinter()
+            .print(
+                booklet(ROWS), Optional.empty(), out, progress -> PROGRESS.add(progress.percent()));
     pdf = out.toByteArray();
     try (PDDocument document = Loader.loadPDF(pdf)) {
       PDFTextStripper text = new PDFTextStripper();
@@ -165,7 +169,12 @@ class LongDocumentTest {
   static final class SmallHeapRun {
     public static void main(String[] args) throws IOException {
       Printed result =
-          new PdfPrinter().print(booklet(1_500), OutputStream.nullOutputStream(), progress -> {});
+          new PdfPrinter()
+              .print(
+                  booklet(1_500),
+                  Optional.empty(),
+                  OutputStream.nullOutputStream(),
+                  progress -> {});
       System.out.println(result.places().get(1).marks().size() + " rows");
     }
 

@@ -85,7 +85,7 @@ class PdfPrinterTest {
 
   private static Made print(Booklet booklet) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    List<Place> places = PRINTER.print(booklet, out, done -> {}).places();
+    List<Place> places = PRINTER.print(booklet, Optional.empty(), out, done -> {}).places();
     return new Made(out.toByteArray(), places);
   }
 
@@ -96,7 +96,8 @@ class PdfPrinterTest {
         "OFFICIAL-SENSITIVE",
         "Page",
         front,
-        List.of(parts));
+        List.of(parts),
+        places -> List.of());
   }
 
   private static Part written(String title, int pages, Passage... passages) {

@@ -33,7 +33,7 @@ final class PrintedFile {
   }
 
   static Part attached(String name, String type, byte[] file) {
-    return new Part("", name, "", new Body.Attached(type, FileContent.of(file)), 0);
+    return new Part("", name, "", new Body.Attached(type, FileContent.of(file), true), 0);
   }
 
   static Part attached(byte[] file) {
@@ -46,7 +46,8 @@ final class PrintedFile {
 
   static PrintedFile of(Optional<OfficeConverter> converter, Part... parts) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Booklet booklet = new Booklet("Pack", List.of(), "OFFICIAL", "Page", 0, List.of(parts));
+    Booklet booklet =
+        new Booklet("Pack", List.of(), "OFFICIAL", "Page", 0, List.of(parts), places -> List.of());
     List<Place> places = PRINTER.print(booklet, converter, out, progress -> {}).places();
     return new PrintedFile(out.toByteArray(), places);
   }

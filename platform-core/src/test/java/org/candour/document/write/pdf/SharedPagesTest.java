@@ -16,7 +16,7 @@ class SharedPagesTest {
   private static List<Integer> firstPages(List<Booklet.Part> parts) throws IOException {
     return new PdfPrinter()
             .print(
-                new Booklet("Pack", List.of(), "OFFICIAL", "Page", 0, parts),
+                new Booklet("Pack", List.of(), "OFFICIAL", "Page", 0, parts, places -> List.of()),
                 Optional.empty(),
                 OutputStream.nullOutputStream(),
                 progress -> {})

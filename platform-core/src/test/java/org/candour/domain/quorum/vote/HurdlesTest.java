@@ -36,7 +36,7 @@ class HurdlesTest {
         weights,
         among,
         List.of(
-            new Hurdle(Threshold.atLeast(2, 3), SeatClass.every(), true),
+            new Hurdle(new Threshold(2, 3, false), SeatClass.every(), true),
             new Hurdle(new Threshold(1, 2, true), SeatClass.every(), false)));
   }
 

@@ -16,6 +16,7 @@ import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.Seat;
 import org.candour.domain.body.SeatFixture;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.quorum.AttendeeFixtures;
 import org.candour.domain.quorum.VotingScenario;
 import org.candour.domain.quorum.vote.Majority.Among;
@@ -207,7 +208,10 @@ class VotingTest {
               List.of(),
               List.of(
                   new Vote(new PersonId("ann"), "council-children", AYE),
-                  new Vote(new PersonId("bob"), "no-such-seat", AYE)));
+                  new Vote(new PersonId("bob"), "no-such-seat", AYE)),
+              Optional.empty(),
+              Optional.empty(),
+              Facts.none());
       assertEquals(
           List.of(
               "The vote for the place “Council (children)” is from a person who is not"

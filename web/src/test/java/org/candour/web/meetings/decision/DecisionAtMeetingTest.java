@@ -262,7 +262,14 @@ class DecisionAtMeetingTest {
       assertThat(
               rules
                   .voting()
-                  .evaluate(new Poll(rules.body().seatsFor(facts), present, votes))
+                  .evaluate(
+                      new Poll(
+                          rules.body().seatsFor(facts),
+                          present,
+                          votes,
+                          Optional.empty(),
+                          Optional.empty(),
+                          Facts.none()))
                   .refused())
           .isEmpty();
     }
