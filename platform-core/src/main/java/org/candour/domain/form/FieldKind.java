@@ -41,6 +41,10 @@ public enum FieldKind {
     this.requirement = requirement;
   }
 
+  public boolean isDate() {
+    return this == DAY || this == MOMENT;
+  }
+
   /**
    * Parses text as an answer of this kind, or returns empty if it is not one. Dates and rows are
    * not handled here: the pages, the REST API and framework examples each parse their own format.

@@ -28,6 +28,11 @@ public record TimeLimit(
     this(rule, shape, target, extension, Optional.empty());
   }
 
+  /** Returns everyone who may extend the limit, at any length. */
+  public Stream<Owner> grantors() {
+    return extension.stream().flatMap(Extension::chain).flatMap(allowed -> allowed.by().stream());
+  }
+
   /**
    * The authority to extend a limit. Each extension gives a new date and a reason.
    *

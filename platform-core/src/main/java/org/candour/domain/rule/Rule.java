@@ -31,6 +31,11 @@ public record Rule(
     return new Rule(id, text, other.level, cites, assumed, other.setAside, national, departure);
   }
 
+  /** Returns this rule, asking for a reason where it would refuse outright. */
+  public Rule overridable() {
+    return level == Enforcement.REFUSE ? at(Enforcement.REFUSE_UNLESS_REASON) : this;
+  }
+
   /** Returns a copy with another enforcement level. */
   public Rule at(Enforcement other) {
     return new Rule(id, text, other, cites, assumed, setAside, national, departure);

@@ -67,6 +67,11 @@ public final class LondonTime {
         : DAY.format(day);
   }
 
+  /** Formats a day, such as 24 December 2026, or a range of days. */
+  public static String formatDays(LocalDate from, LocalDate until) {
+    return from.equals(until) ? format(from) : format(from) + " to " + format(until);
+  }
+
   /**
    * Formats an instant, truncated to the minute: 14 January 2026 at 9:15am. In the repeated hour in
    * autumn it adds the zone name.

@@ -268,9 +268,7 @@ final class CaseReader {
 
   boolean canExtend(ReviewStatus review, StepStatus step) {
     return step.step().limits().stream()
-        .flatMap(limit -> limit.extension().stream())
-        .flatMap(TimeLimit.Extension::chain)
-        .flatMap(extension -> extension.by().stream())
+        .flatMap(TimeLimit::grantors)
         .anyMatch(owner -> holds(owner, review));
   }
 

@@ -8,9 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.time.DeadlineCalculation;
 
@@ -86,19 +85,11 @@ public final class ClosureCap {
     Deque<String> left = new ArrayDeque<>(List.of(step));
     while (!left.isEmpty()) {
       type.step(left.remove()).stream()
-          .flatMap(ClosureCap::prerequisites)
+          .flatMap(StepGraph::neededLinks)
+          .map(StepGuard.After::step)
           .filter(all::add)
           .forEach(left::add);
     }
     return all;
-  }
-
-  private static Stream<String> prerequisites(Step step) {
-    Stream<String> after =
-        Stream.concat(step.guard().after().stream(), step.guard().answered().stream())
-            .map(StepGuard.After::step);
-    return step instanceof Step.Endorsement endorsement
-        ? Stream.concat(after, Stream.of(endorsement.of()))
-        : after;
   }
 }

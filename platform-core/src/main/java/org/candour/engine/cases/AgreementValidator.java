@@ -95,9 +95,7 @@ record AgreementValidator(
           case EXTEND ->
               status.step().limits().stream()
                   .filter(limit -> limit.rule().id().value().equals(agreement.to()))
-                  .flatMap(limit -> limit.extension().stream())
-                  .flatMap(TimeLimit.Extension::chain)
-                  .flatMap(extension -> extension.by().stream());
+                  .flatMap(TimeLimit::grantors);
           case SETTLE ->
               status.escalationPosition().isPresent()
                   ? status.takenBy(context.assessment().facts()).stream()

@@ -14,9 +14,7 @@ import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReasonRequirement;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -98,18 +96,13 @@ record RequiredReasons(Step step, Facts facts) {
             .flatMap(Optional::stream)
             .toList();
     return Reason.of(
-        overridable(reasonRequirement.rule()),
+        reasonRequirement.rule().overridable(),
         "why",
         "“"
             + step.name()
             + "” needs a reason"
             + (because.isEmpty() ? "" : ", because " + String.join(", and ", because))
             + ".");
-  }
-
-  /** Never refuses outright: the user is asked for a reason instead. */
-  private static Rule overridable(Rule rule) {
-    return rule.level() == Enforcement.REFUSE ? rule.at(Enforcement.REFUSE_UNLESS_REASON) : rule;
   }
 
   /** A meeting counts as remote if no seated member is in the room. */

@@ -10,7 +10,6 @@ import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.rule.Rule;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
@@ -169,7 +168,7 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
       return;
     }
     Reason reason =
-        Reason.of(overridable(due.rule()), input, message)
+        Reason.of(due.rule().overridable(), input, message)
             .withRemedy("Enter an earlier date if you can.");
     against(due, reason, "Planned after the due date for “");
   }
@@ -178,11 +177,6 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
     result.addViolation(
         reason,
         usesPersonalFact(due) ? prefix + due.stepName() + "”." + LEFT_OUT : reason.message());
-  }
-
-  /** Lateness is never refused outright: a refusing rule asks for a reason instead. */
-  private static Rule overridable(Rule rule) {
-    return rule.level() == Enforcement.REFUSE ? rule.at(Enforcement.REFUSE_UNLESS_REASON) : rule;
   }
 
   private boolean usesPersonalFact(StepDeadline due) {

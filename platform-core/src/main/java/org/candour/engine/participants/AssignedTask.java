@@ -124,11 +124,7 @@ public record AssignedTask(String review, String step, Offer.Act act) {
       case DO, ENDORSE, PLAN_DAY, RAISE_DISAGREEMENT -> Stream.of(step.step().owner());
       case DECIDE, SETTLE_DISAGREEMENT, PLAN_MEETING -> taker;
       case ESCALATE_DISAGREEMENT -> Stream.concat(taker, Stream.of(step.step().owner()));
-      case EXTEND ->
-          step.step().limits().stream()
-              .flatMap(limit -> limit.extension().stream())
-              .flatMap(TimeLimit.Extension::chain)
-              .flatMap(extension -> extension.by().stream());
+      case EXTEND -> step.step().limits().stream().flatMap(TimeLimit::grantors);
     };
   }
 

@@ -1,6 +1,5 @@
 package org.candour.engine.text;
 
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.CalendarEvent.DaysAnswered;
@@ -71,12 +70,6 @@ record ClosureEntryFormatter(List<JournalEntry> history) {
   }
 
   private static String days(DaysClosed daysClosed) {
-    return days(daysClosed.from(), daysClosed.until());
-  }
-
-  private static String days(LocalDate from, LocalDate until) {
-    return from.equals(until)
-        ? LondonTime.format(from)
-        : LondonTime.format(from) + " to " + LondonTime.format(until);
+    return LondonTime.formatDays(daysClosed.from(), daysClosed.until());
   }
 }

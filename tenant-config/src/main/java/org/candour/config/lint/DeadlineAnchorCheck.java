@@ -67,7 +67,7 @@ final class DeadlineAnchorCheck implements SemanticChecks.StepCheck {
     }
     if (anchor instanceof DeadlineAnchor.FactDate date) {
       return Optional.ofNullable(framework.facts().get(date.fact()))
-          .filter(fact -> fact.kind() != FieldKind.DAY && fact.kind() != FieldKind.MOMENT)
+          .filter(fact -> !fact.kind().isDate())
           .map(fact -> "“" + fact.label() + "” is not a date");
     }
     if (anchor instanceof DeadlineAnchor.NextMeeting next

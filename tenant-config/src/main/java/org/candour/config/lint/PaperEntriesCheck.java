@@ -2,7 +2,6 @@ package org.candour.config.lint;
 
 import java.util.Optional;
 import org.candour.domain.form.Field;
-import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.ReviewType;
@@ -29,13 +28,9 @@ final class PaperEntriesCheck implements SemanticChecks.Check {
             merge.question());
       } else if (asked.get().parts().stream()
           .map(part -> part.field())
-          .noneMatch(part -> part.id().equals(merge.by()) && isDate(part))) {
+          .noneMatch(part -> part.id().equals(merge.by()) && part.kind().isDate())) {
         inPaper.dangling("in order of", "date in “" + asked.get().label() + "” called", merge.by());
       }
     }
-  }
-
-  private static boolean isDate(Field part) {
-    return part.kind() == FieldKind.DAY || part.kind() == FieldKind.MOMENT;
   }
 }

@@ -159,7 +159,7 @@ public final class CriterionParser {
     Optional<Field> second = fact(section, "before");
     Stream.of(first, second)
         .flatMap(Optional::stream)
-        .filter(field -> field.kind() != FieldKind.DAY && field.kind() != FieldKind.MOMENT)
+        .filter(field -> !field.kind().isDate())
         .forEach(field -> section.reportError(Kind.NOT_TOGETHER, "within", field.label()));
     Matcher within = PERIOD.matcher(section.text("within"));
     if (!within.matches()) {

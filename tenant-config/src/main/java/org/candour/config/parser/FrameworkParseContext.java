@@ -117,13 +117,9 @@ public final class FrameworkParseContext {
   private void checkDateOrder(String fact, YamlNode.Text before) {
     Field later = facts.get(fact);
     Field earlier = facts.get(before.text());
-    if (later != null && earlier != null && !(isDay(later) && isDay(earlier))) {
+    if (later != null && earlier != null && !(later.kind().isDate() && earlier.kind().isDate())) {
       errors.add(before.location(), Kind.NOT_TOGETHER, "not before", "a fact that is not a date");
     }
-  }
-
-  private static boolean isDay(Field fact) {
-    return fact.kind() == FieldKind.DAY || fact.kind() == FieldKind.MOMENT;
   }
 
   /** Parses the questions that may be asked about an appointee. */

@@ -9,8 +9,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -72,20 +71,13 @@ public record DependentSteps(CaseView view) {
     while (grew) {
       grew = false;
       for (StepStatus status : review.steps()) {
-        if (prerequisites(status.step()).anyMatch(reached::contains)) {
+        if (StepGraph.links(status.step()).stream()
+            .anyMatch(link -> reached.contains(link.step()))) {
           grew |= reached.add(status.step().id());
         }
       }
     }
     reached.remove(first);
     return review.stepsAsDrawn().stream().filter(status -> reached.contains(status.step().id()));
-  }
-
-  private static Stream<String> prerequisites(Step step) {
-    return Stream.concat(
-        step.guard().prerequisites().map(StepGuard.After::step),
-        step instanceof Step.Endorsement endorsement
-            ? Stream.of(endorsement.of())
-            : Stream.empty());
   }
 }

@@ -28,12 +28,7 @@ record MemberAgreement(CaseView view, StepForm.Target target, Act act, StepStatu
         switch (act) {
           case DECIDE -> status.asksMembers() ? List.of(status.step().owner()) : List.of();
           case ENDORSE -> List.of(status.step().owner());
-          case EXTEND ->
-              status.step().limits().stream()
-                  .flatMap(limit -> limit.extension().stream())
-                  .flatMap(TimeLimit.Extension::chain)
-                  .flatMap(extension -> extension.by().stream())
-                  .toList();
+          case EXTEND -> status.step().limits().stream().flatMap(TimeLimit::grantors).toList();
           case SETTLE_DISAGREEMENT -> status.takenBy(view.assessment().facts()).stream().toList();
           default -> List.of();
         };

@@ -21,7 +21,7 @@ record LineControls(LocalDate today) {
   }
 
   Control<Value> answer(String name, Field field) {
-    if (!isDate(field)) {
+    if (!field.kind().isDate()) {
       return QuestionControls.answer(name, field);
     }
     return Control.text(name)
@@ -30,10 +30,6 @@ record LineControls(LocalDate today) {
                 date(text, field.kind() == FieldKind.MOMENT)
                     .filter(value -> field.validate(value).isEmpty()),
             "“" + field.label() + "” must be a real date, like 26/8/2026");
-  }
-
-  static boolean isDate(Field field) {
-    return field.kind() == FieldKind.DAY || field.kind() == FieldKind.MOMENT;
   }
 
   static String format(LocalDate day) {

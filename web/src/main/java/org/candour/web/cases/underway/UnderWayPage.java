@@ -45,7 +45,7 @@ public record UnderWayPage(
           field.kind() == FieldKind.YES_NO
               ? List.of(new Option("yes", "Yes"), new Option("no", "No"))
               : field.options(),
-          LineControls.isDate(field),
+          field.kind().isDate(),
           field.id().equals(ReviewEvent.ReviewOpened.OWN_REFERENCE));
     }
   }

@@ -70,7 +70,7 @@ public record CalendarPage(
         PersonNames.nameOf(
             view.names(), entryMetadata.by().person(), entryMetadata.by().capacity());
     return new Row(
-        CalendarUrls.formatDays(closure.from(), closure.until()),
+        LondonTime.formatDays(closure.from(), closure.until()),
         closure.name(),
         view.manages()
             ? name + ", " + LondonTime.format(LondonTime.dayOf(entryMetadata.recorded()))

@@ -1,9 +1,7 @@
 package org.candour.web.policy.calendar;
 
-import java.time.LocalDate;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureView;
-import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -38,12 +36,5 @@ final class CalendarUrls {
 
   static Page below(Caller caller, String title) {
     return page(caller, title).withBreadcrumbs(Link.to(TITLE, all(caller)));
-  }
-
-  /** Formats a day, such as 24 December 2026, or a range of days. */
-  static String formatDays(LocalDate from, LocalDate until) {
-    return from.equals(until)
-        ? LondonTime.format(from)
-        : LondonTime.format(from) + " to " + LondonTime.format(until);
   }
 }

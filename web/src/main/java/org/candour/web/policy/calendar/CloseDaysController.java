@@ -12,6 +12,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureImpact;
 import org.candour.application.policy.calendar.ClosureService;
 import org.candour.application.work.worklist.ListService;
+import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractPageController;
@@ -86,7 +87,7 @@ public class CloseDaysController extends AbstractPageController {
         CalendarUrls.below(caller, TITLE),
         new Preview(
             links(caller),
-            CalendarUrls.formatDays(impact.from(), impact.until()),
+            LondonTime.formatDays(impact.from(), impact.until()),
             impact.second(),
             meetings,
             ClosureImpactSection.of(impact, caller)));

@@ -37,7 +37,7 @@ public record ClosurePage(
     return new ClosurePage(
         CalendarUrls.closure(caller, closure.sequence()),
         CalendarUrls.all(caller),
-        CalendarUrls.formatDays(closure.from(), closure.until()),
+        LondonTime.formatDays(closure.from(), closure.until()),
         closure.name(),
         PersonNames.nameOf(view.names(), asked.by().person(), asked.by().capacity())
             + ", "
