@@ -179,7 +179,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
       String meeting, PartnershipData.StoredJournal journal, MeetingCommand command) {
     BodyFile bodyFile = bodyFile(journal, Optional.of(meeting));
     MeetingStatus status =
-        Engine.assess(bodyFile, meeting, asOf())
+        Engine.assess(bodyFile.withConflictsToday(), meeting, asOf())
             .orElseThrow(() -> RollbackException.notFound("meeting"));
     AttendanceCommandHandler attendance = new AttendanceCommandHandler(this, meeting);
     AgendaItemCommandHandler items = new AgendaItemCommandHandler(this, status, bodyFile, journal);

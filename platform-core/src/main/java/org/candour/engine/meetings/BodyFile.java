@@ -4,16 +4,19 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AgendaEvent.ItemConcluded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * The engine's input for one body and its meetings, as immutable values.
@@ -51,11 +54,36 @@ public record BodyFile(
     return new BodyFile(body, journal, frameworks, calendar, others, cases);
   }
 
-  /** Returns a copy whose cases have the conflicts of interest that they had at an instant. */
-  BodyFile withConflictsAt(Instant then) {
-    Map<String, CaseSummary> earlier = new HashMap<>(cases);
-    earlier.replaceAll((id, summary) -> summary.withConflictsAt(then));
-    return new BodyFile(body, journal, frameworks, calendar, appointments, earlier);
+  /**
+   * Returns who had a conflict of interest in a case when its item was recorded as taken. An item
+   * with no outcome follows today's conflicts until the minutes are first sent.
+   */
+  public Set<PersonId> conflicted(String meeting, String caseId, Optional<KnownEntry> taken) {
+    Instant then =
+        taken
+            .map(known -> known.entry().metadata().recorded())
+            .or(
+                () ->
+                    MinutesStatus.in(meeting, journal).sent().stream()
+                        .map(MinutesStatus.Submission::at)
+                        .findFirst())
+            .orElse(Instant.MAX);
+    return cases.getOrDefault(caseId, CaseSummary.unknown()).excludedAt().apply(then);
+  }
+
+  /** Returns a copy for recording an outcome now, which every known conflict of interest binds. */
+  public BodyFile withConflictsToday() {
+    Map<String, CaseSummary> today = new HashMap<>(cases);
+    today.replaceAll((id, summary) -> summary.withConflictsToday());
+    return new BodyFile(body, journal, frameworks, calendar, appointments, today);
+  }
+
+  /** Returns the entry that concluded an item of a case. */
+  public Optional<KnownEntry> conclusion(String item) {
+    return journal
+        .active()
+        .filter(known -> known.event() instanceof ItemConcluded done && done.item().equals(item))
+        .reduce((earlier, later) -> later);
   }
 
   /** Returns a copy with an entry appended. */
@@ -88,9 +116,8 @@ public record BodyFile(
       return excludedAt.apply(Instant.MAX);
     }
 
-    private CaseSummary withConflictsAt(Instant then) {
-      return new CaseSummary(
-          facts, versions, types, any -> excludedAt.apply(then), mustDeclare, setAside);
+    private CaseSummary withConflictsToday() {
+      return new CaseSummary(facts, versions, types, any -> excluded(), mustDeclare, setAside);
     }
 
     /** Creates a summary without review types. */

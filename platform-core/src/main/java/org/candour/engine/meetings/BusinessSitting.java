@@ -16,6 +16,7 @@ import org.candour.domain.body.SeatResolver;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.CastingVote;
@@ -26,6 +27,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.decisions.ChairRules;
 import org.candour.engine.decisions.QuorumRules;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Who takes part in an item of ordinary business at an instant, and whether they can decide it.
@@ -39,8 +41,24 @@ public record BusinessSitting(
   /** Reads the attendance at an instant. The meeting must exist. */
   public static BusinessSitting of(
       BodyFile bodyFile, MeetingStatus meeting, BusinessItem item, Instant at) {
+    Optional<KnownEntry> closed =
+        item.entries().stream()
+            .filter(known -> known.isActive() && known.event() instanceof BusinessEvent.ItemClosed)
+            .findFirst();
+    return of(bodyFile, meeting, item, at, closed);
+  }
+
+  /** The same, ignoring any conflict of interest that was declared after an entry. */
+  static BusinessSitting of(
+      BodyFile bodyFile,
+      MeetingStatus meeting,
+      BusinessItem item,
+      Instant at,
+      Optional<KnownEntry> taken) {
     Set<PersonId> aside = new HashSet<>(item.interests());
-    item.caseId().map(bodyFile.cases()::get).ifPresent(summary -> aside.addAll(summary.excluded()));
+    item.caseId()
+        .map(id -> bodyFile.conflicted(meeting.meeting(), id, taken))
+        .ifPresent(aside::addAll);
     return of(bodyFile, meeting, item.id(), item.details().business(), aside, at);
   }
 

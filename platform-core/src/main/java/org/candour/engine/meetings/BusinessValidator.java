@@ -180,7 +180,9 @@ record BusinessValidator(
     List<Reason> conflicted =
         ConflictedVotes.in(motion.sitting(), item.caseId(), meeting, bodyFile);
     if (conflicted.isEmpty()) {
-      new MotionValidator(BusinessSitting.of(bodyFile, meeting, item, times().eventTime()), result)
+      new MotionValidator(
+              BusinessSitting.of(bodyFile.withConflictsToday(), meeting, item, times().eventTime()),
+              result)
           .validate(motion);
     } else {
       result.addViolation(conflicted);

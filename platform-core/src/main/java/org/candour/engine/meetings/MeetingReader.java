@@ -179,7 +179,8 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
     Facts facts = summary(listed).facts();
     LocalDate day = called.startsAt().day();
     Set<PersonId> aside = new HashSet<>(interests(listed));
-    aside.addAll(summary(listed).excluded());
+    Optional<KnownEntry> taken = bodyFile.conclusion(listed.item());
+    aside.addAll(bodyFile.conflicted(called.meeting(), listed.caseId(), taken));
     MeetingSeats seats = seats(called, framework, constitution.body());
     List<Attendee> present =
         presence.present().stream()
@@ -255,11 +256,8 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
 
   private Optional<String> concluded(ItemListed listed) {
     return bodyFile
-        .journal()
-        .active(ItemConcluded.class)
-        .filter(c -> c.meeting().equals(listed.meeting()) && c.item().equals(listed.item()))
-        .map(ItemConcluded::option)
-        .reduce((a, b) -> b);
+        .conclusion(listed.item())
+        .map(known -> ((ItemConcluded) known.event()).option());
   }
 
   /** There is always one, because the meeting has been called. */

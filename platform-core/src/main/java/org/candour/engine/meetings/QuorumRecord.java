@@ -4,18 +4,14 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.quorum.QuorumRequirement;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.rule.Sentence;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -37,45 +33,16 @@ public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
                 event instanceof BusinessEvent.MotionPut
                     || event instanceof BusinessEvent.ItemClosed);
     return describe(
-        BusinessSitting.of(asAt(taken), meeting, item, timeOf(taken)).quorum().verdict());
+        BusinessSitting.of(bodyFile, meeting, item, timeOf(taken), taken).quorum().verdict());
   }
 
   public String of(MeetingStatus.ItemStanding item) {
-    Optional<KnownEntry> taken = conclusion(item);
     return describe(
-        new MeetingReader(asAt(taken), timeOf(taken))
+        new MeetingReader(bodyFile, timeOf(bodyFile.conclusion(item.item())))
             .read(meeting.meeting())
             .flatMap(then -> then.item(item.item()))
             .orElse(item)
             .quorum());
-  }
-
-  /** Returns who had a conflict of interest in an item's case when it was taken. */
-  public Set<PersonId> conflictedIn(MeetingStatus.ItemStanding item) {
-    return asAt(conclusion(item))
-        .cases()
-        .getOrDefault(item.caseId(), BodyFile.CaseSummary.unknown())
-        .excluded();
-  }
-
-  private Optional<KnownEntry> conclusion(MeetingStatus.ItemStanding item) {
-    return last(
-        bodyFile.journal().active(),
-        event ->
-            event instanceof AgendaEvent.ItemConcluded concluded
-                && concluded.item().equals(item.item()));
-  }
-
-  /** An item with no outcome ends with the day, or when the minutes are first sent. */
-  private BodyFile asAt(Optional<KnownEntry> taken) {
-    Instant dayEnd = LondonTime.endOf(meeting.startsAt().day());
-    Optional<Instant> sent =
-        MinutesStatus.in(meeting.meeting(), bodyFile.journal()).sent().stream()
-            .map(MinutesStatus.Submission::at)
-            .filter(dayEnd::isAfter)
-            .findFirst();
-    return bodyFile.withConflictsAt(
-        taken.map(known -> known.entry().metadata().recorded()).orElse(sent.orElse(dayEnd)));
   }
 
   private Instant timeOf(Optional<KnownEntry> taken) {

@@ -187,7 +187,8 @@ record BusinessCommandHandler(
         BusinessSitting.of(
             context
                 .data()
-                .bodyFile(view.meeting().body(), journal, Optional.of(meeting()), context.now()),
+                .bodyFile(view.meeting().body(), journal, Optional.of(meeting()), context.now())
+                .withConflictsToday(),
             view.meeting(),
             item,
             happened.isAfter(context.now()) ? context.now() : happened);

@@ -16,7 +16,6 @@ import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
-import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -33,6 +32,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.meetings.MeetingStatus;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -365,21 +365,40 @@ class MinutesTest {
 
     Fixture later = held.later(1);
     addAction(later, "Revise the leaflet.");
-    done(
-        later
-            .at()
-            .casework()
-            .access()
-            .execute(
-                later.at().user("inspector"),
-                held.decided().reference(),
-                new AccessCommand.DeclareConflict(new PersonId("inspector"), "A friend."),
-                CommandOptions.now()));
+    declareConflict(later);
 
     assertThat(text(later.seenBy("director")))
         .isEqualTo(confirmed)
-        .contains("Check the rota.")
-        .doesNotContain("Actions agreed");
+        .doesNotContain("Check the rota.");
+  }
+
+  @Test
+  void agree_with_the_meetings_page_after_a_later_conflict(TestStore db) {
+    Fixture held = Fixture.on(db);
+    var before = item(held);
+
+    Fixture later = held.later(1);
+    declareConflict(later);
+
+    assertThat(item(later).quorum()).isEqualTo(before.quorum());
+    assertThat(item(later).sitting().present()).isEqualTo(before.sitting().present());
+  }
+
+  private static MeetingStatus.ItemStanding item(Fixture held) {
+    return held.at()
+        .casework()
+        .meetings()
+        .view(held.at().user("manager"), "panel", held.decided().meeting())
+        .orElseThrow()
+        .status()
+        .items()
+        .get(0);
+  }
+
+  private static void declareConflict(Fixture held) {
+    held.at()
+        .changeAccess(
+            "inspector", held.decided().reference(), Commands.conflict("inspector", "A friend."));
   }
 
   private static void addAction(Fixture held, String what) {
