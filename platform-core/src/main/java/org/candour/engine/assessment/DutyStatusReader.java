@@ -15,7 +15,6 @@ import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
-import org.candour.engine.contacts.StepContacts;
 import org.candour.engine.validation.KnownEntry;
 
 /** Derives the status of one review's duties, whether done once or by each asked agency. */
@@ -35,11 +34,9 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
                   answer.isEmpty()
                       && step.items().people().isPresent()
                       && done.entry().verdict().has(EntryFlag.Kind.OVERRIDDEN);
-              return StepStatus.met(
-                  step,
-                  done,
-                  answer.orElse("done"),
-                  closed ? StepContacts.CLOSED : label(step, answer));
+              StepStatus met =
+                  StepStatus.met(step, done, answer.orElse("done"), label(step, answer));
+              return closed ? met.fallingShort("Closed with a reason") : met;
             })
         .or(() -> byReferral(step))
         .or(() -> byBooking(step));

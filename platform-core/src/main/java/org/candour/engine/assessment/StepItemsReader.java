@@ -117,7 +117,12 @@ final class StepItemsReader {
       return guarded.get();
     }
     return recorded
-        .or(() -> progress.lastContact().map(last -> met(step, last, progress.label())))
+        .or(
+            () ->
+                progress
+                    .lastContact()
+                    .map(last -> met(step, last, progress.hasOutcomes() ? "Done" : "Recorded"))
+                    .map(met -> progress.shortfall().map(met::fallingShort).orElse(met)))
         .orElseGet(
             () ->
                 progress.people().isEmpty()

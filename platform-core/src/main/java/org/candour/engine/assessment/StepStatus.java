@@ -16,7 +16,6 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
-import org.candour.engine.contacts.StepContacts;
 import org.candour.engine.validation.KnownEntry;
 
 /** The status of one step. */
@@ -85,14 +84,26 @@ public record StepStatus(
    *
    * @param outcome the id of its option, outcome or answer
    * @param sequence the sequence number of the entry that met it
+   * @param fellShort whether a step for each person is finished without having taken place with
+   *     them all
    */
   public record Result(
       Optional<String> outcome,
       Optional<String> outcomeLabel,
       Optional<Long> sequence,
       Optional<EventTime> met,
-      Provenance provenance) {
+      Provenance provenance,
+      boolean fellShort) {
     static final Result NONE = timeOnly(Optional.empty());
+
+    public Result(
+        Optional<String> outcome,
+        Optional<String> outcomeLabel,
+        Optional<Long> sequence,
+        Optional<EventTime> met,
+        Provenance provenance) {
+      this(outcome, outcomeLabel, sequence, met, provenance, false);
+    }
 
     /** Creates a result that shows neither the outcome nor its entry. */
     public static Result timeOnly(Optional<EventTime> met) {
@@ -101,7 +112,7 @@ public record StepStatus(
     }
 
     public Result with(Provenance other) {
-      return new Result(outcome, outcomeLabel, sequence, met, other);
+      return new Result(outcome, outcomeLabel, sequence, met, other, fellShort);
     }
   }
 
@@ -189,10 +200,14 @@ public record StepStatus(
     return result.outcomeLabel();
   }
 
-  /** Whether a step for each person is finished without having taken place with them all. */
   public boolean fellShort() {
-    return step.items().people().isPresent()
-        && outcomeLabel().filter(StepContacts.SHORTFALLS::contains).isPresent();
+    return result.fellShort();
+  }
+
+  /** Returns a copy of a met step that did not take place with everyone, and a label to say so. */
+  StepStatus fallingShort(String label) {
+    return with(
+        new Result(outcome(), Optional.of(label), sequence(), met(), result.provenance(), true));
   }
 
   public Optional<Long> sequence() {
@@ -388,7 +403,13 @@ public record StepStatus(
 
   StepStatus metAt(EventTime when) {
     return with(
-        new Result(outcome(), outcomeLabel(), sequence(), Optional.of(when), result.provenance()));
+        new Result(
+            outcome(),
+            outcomeLabel(),
+            sequence(),
+            Optional.of(when),
+            result.provenance(),
+            fellShort()));
   }
 
   StepStatus plannedFor(Optional<EventTime> day) {

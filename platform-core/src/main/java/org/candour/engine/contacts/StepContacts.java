@@ -3,7 +3,6 @@ package org.candour.engine.contacts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.engine.validation.KnownEntry;
@@ -15,29 +14,31 @@ import org.candour.engine.validation.KnownEntry;
  */
 public record StepContacts(List<Contact> people, List<KnownEntry> entries) {
 
-  private static final String WITH_NOBODY = "Did not take place";
-  private static final String WITH_SOME = "Did not take place with everyone";
-  public static final String CLOSED = "Closed with a reason";
-
-  /** The labels of a step that is finished, but is not known to have taken place with everyone. */
-  public static final Set<String> SHORTFALLS = Set.of(WITH_NOBODY, WITH_SOME, CLOSED);
+  /** Whether an outcome was recorded with each contact. */
+  public boolean hasOutcomes() {
+    return !outcomes().contains("");
+  }
 
   /**
-   * Says how far the step took place. Every reader sees this, so it does not say with whom or why.
+   * Says how far the step took place, if it is known to have missed someone. Every reader sees
+   * this, so it does not say whom or why.
    */
-  public String label() {
-    List<String> outcomes =
-        people.stream()
-            .flatMap(person -> latest(person.id()).stream())
-            .map(known -> ContactFields.outcomeOf(known.event()))
-            .toList();
-    if (outcomes.contains("")) {
-      return "Recorded";
+  public Optional<String> shortfall() {
+    List<String> outcomes = outcomes();
+    if (!hasOutcomes() || outcomes.stream().allMatch(ContactFields.DONE::equals)) {
+      return Optional.empty();
     }
-    if (!outcomes.contains(ContactFields.DONE)) {
-      return WITH_NOBODY;
-    }
-    return outcomes.stream().allMatch(ContactFields.DONE::equals) ? "Done" : WITH_SOME;
+    return Optional.of(
+        outcomes.contains(ContactFields.DONE)
+            ? "Did not take place with everyone"
+            : "Did not take place");
+  }
+
+  private List<String> outcomes() {
+    return people.stream()
+        .flatMap(person -> latest(person.id()).stream())
+        .map(known -> ContactFields.outcomeOf(known.event()))
+        .toList();
   }
 
   /** Returns the latest record of the step for a person. */

@@ -85,10 +85,13 @@ class FamilyContactTest {
         shown(2, "declined", ""),
         shown(3, "not-reached", ""));
     assertThat(c.step("shown").outcomeLabel()).contains("Did not take place");
+    assertThat(c.step("shown").fellShort()).isTrue();
     c.does(shown(3, "done", ""));
     assertThat(c.step("shown").outcomeLabel()).contains("Did not take place with everyone");
+    assertThat(c.step("shown").fellShort()).isTrue();
     c.does(shown(1, "done", ""), shown(2, "done", ""));
     assertThat(c.step("shown").outcomeLabel()).contains("Done");
+    assertThat(c.step("shown").fellShort()).isFalse();
   }
 
   @Test
@@ -125,6 +128,7 @@ class FamilyContactTest {
     assertThat(c.refused(c.done("heard"))).contains("No practitioner has been listed");
     c.because("None is still employed.").does(c.done("heard"));
     assertThat(c.step("heard").outcomeLabel()).contains("Closed with a reason");
+    assertThat(c.step("heard").fellShort()).isTrue();
 
     assertThat(ListsCase.fromOlderClient(c, "manager", c.done("shown")))
         .containsExactly(EntryFlag.Kind.GAP);
