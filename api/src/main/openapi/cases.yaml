@@ -3174,7 +3174,7 @@ components:
       description: A review's progress, as the case page shows it.
       properties:
         stages:
-          description: "The stages in order. Empty if the review has none."
+          description: "The stages in order. Empty if the review has none. A stage for agreeing actions is left out if none of its steps applies, because any review can have actions."
         phase: { description: "What the review has become, such as a practice review that is being drafted." }
     ProgressStage:
       x-record: org.candour.api.cases.ProgressResponse$StageResponse

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepLabels.Stage;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -57,6 +58,10 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
           .anyMatch(step -> !step.isDone() && !(step.step().owner() instanceof Owner.ByAgency));
     }
 
+    boolean makesActions() {
+      return steps.stream().anyMatch(step -> step.step().items().fills(StepItems.Makes.ACTIONS));
+    }
+
     boolean isActionable() {
       return steps.stream().anyMatch(ReviewProgress::isActionable);
     }
@@ -76,9 +81,11 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
     stages.add(new ReviewStage(REFERRAL, State.COMPLETED, List.of()));
     for (int i = 0; i < groups.size(); i++) {
       Group group = groups.get(i);
-      stages.add(
-          new ReviewStage(
-              group.name(), i == current ? State.CURRENT : state(group), group.steps()));
+      State state = i == current ? State.CURRENT : state(group);
+      // Any review can have actions, even if the policy has no task for them.
+      if (state != State.NOT_NEEDED || !group.makesActions()) {
+        stages.add(new ReviewStage(group.name(), state, group.steps()));
+      }
     }
     return stages;
   }

@@ -15,6 +15,7 @@ import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -82,6 +83,18 @@ class StockportTest {
       assertThat(ReviewProgress.phaseOf(path.review()))
           .contains("Serious Case Review, commissioning");
       assertEquals(State.WAITS, path.step("scr-published").state());
+    }
+
+    @Test
+    void actions_are_not_called_unneeded_because_the_policy_has_no_task_for_them() {
+      String meeting = path.meeting(PANEL, "panel-decision", "service-director", "unit", "officer");
+      path.does(
+          path.decides(
+              PANEL, meeting, "panel-decision", "no-review", Map.of("reasons", text("Invented."))));
+
+      assertThat(ReviewProgress.withoutClockOrPhase(path.review()).stages())
+          .extracting(ReviewStage::name)
+          .endsWith("Review", "Publication");
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -38,11 +37,6 @@ public record StageView(String name, String state, String note, String href) {
     LocalDate today = LondonTime.dayOf(view.assessment().about());
     List<StageView> stages = new ArrayList<>();
     for (ReviewStage stage : progress.stages()) {
-      if (stage.state() == ReviewStage.State.NOT_NEEDED
-          && stage.steps().stream()
-              .anyMatch(step -> step.step().items().fills(StepItems.Makes.ACTIONS))) {
-        continue; // any review can have actions, even if the policy has no task for them
-      }
       Optional<EventTime> withdrawn =
           stage.steps().stream().flatMap(step -> step.publicationWithdrawn().stream()).findFirst();
       if (withdrawn.isPresent()) {

@@ -161,23 +161,6 @@ class CaseOverviewTest {
   }
 
   @Test
-  void actions_are_not_called_unneeded_because_the_policy_has_no_task_for_them() {
-    CaseView view = CasePageFixture.withStep("stockport", "action-plan-circulated").view();
-    ReviewStatus review = view.assessment().reviews().get(0);
-    List<ReviewStage> stages =
-        ReviewProgress.withoutClockOrPhase(review).stages().stream()
-            .map(
-                stage -> new ReviewStage(stage.name(), ReviewStage.State.NOT_NEEDED, stage.steps()))
-            .toList();
-    ReviewProgress progress =
-        new ReviewProgress(stages, Optional.empty(), Optional.empty(), Optional.empty());
-
-    assertThat(StageView.of(review, progress, view, ""))
-        .extracting(StageView::name)
-        .endsWith("Review", "Publication");
-  }
-
-  @Test
   void only_the_business_unit_is_offered_chasing() {
     CasePageFixture fixture = withOverdueReturns().get(0);
 
