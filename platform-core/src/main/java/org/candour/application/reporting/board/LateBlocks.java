@@ -5,8 +5,10 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,22 +56,22 @@ public record LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sou
         .toList();
   }
 
-  /** Names the oldest tasks, the review's own time limit and any challenge, and counts the rest. */
+  /** The oldest tasks, the review's own limit and any challenge have a line. The rest share one. */
   private Stream<PaperBlock.Line> tasks(LateItem item) {
-    List<List<LateTask>> tasks = merged(item.tasks());
+    Set<String> others = new LinkedHashSet<>();
     List<PaperBlock.Line> lines = new ArrayList<>();
-    for (List<LateTask> same : tasks) {
+    for (List<LateTask> same : merged(item.tasks())) {
       if (lines.size() < OLDEST_NAMED
           || same.stream()
               .anyMatch(task -> task.ofReview() || task.standing() == Standing.CHALLENGED)) {
         lines.add(line(item, lines.isEmpty() ? heading(item) : List.of("", "", ""), same));
+      } else {
+        others.add(same.get(0).name());
       }
     }
-    int more = tasks.size() - lines.size();
-    if (more > 0) {
-      lines.add(
-          PaperBlock.Line.of(
-              List.of(), "", "", "", Plural.count(more, "more task"), "", "", "", ""));
+    if (!others.isEmpty()) {
+      String names = "Also: " + String.join("; ", others);
+      lines.add(PaperBlock.Line.of(List.of(), "", "", "", names, "", "", "", ""));
     }
     return lines.stream();
   }

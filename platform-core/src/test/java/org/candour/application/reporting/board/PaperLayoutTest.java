@@ -74,7 +74,7 @@ class PaperLayoutTest {
   }
 
   @Test
-  void names_the_two_oldest_tasks_and_the_reviews_own_limit() {
+  void dates_the_two_oldest_tasks_and_the_reviews_own_limit_and_names_the_rest() {
     LateItem review =
         item(
             LateItem.Kind.REVIEW,
@@ -90,7 +90,7 @@ class PaperLayoutTest {
             "Notify Police 23 Mar 2027",
             "Ask Police 24 Mar 2027",
             "Send Police 26 Mar 2027",
-            "2 more tasks");
+            "Also: Book; Tell");
   }
 
   @Test
