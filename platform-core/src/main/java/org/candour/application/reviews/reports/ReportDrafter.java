@@ -195,18 +195,16 @@ record ReportDrafter(
       }
     }
     for (StepStatus step : decided()) {
+      record.review().retired().stream()
+          .filter(sentBack -> sentBack.step().id().equals(step.step().id()))
+          .filter(sentBack -> !sentBack.sequence().equals(step.sequence()))
+          .forEach(
+              sentBack -> meetingRow("Date of an earlier meeting", sentBack).ifPresent(rows::add));
       decisionMakers().stages(step).stream()
           .filter(stage -> stage.disagreement().sitting().isPresent())
           .forEach(
               stage -> rows.add(List.of("Date of the meeting", LondonTime.format(stage.day()))));
-      record
-          .answers()
-          .completion(step)
-          .filter(entry -> entry.event().basedOnSitting().isPresent())
-          .ifPresent(
-              entry ->
-                  rows.add(
-                      List.of("Date of the meeting", LondonTime.format(entry.happened().day()))));
+      meetingRow("Date of the meeting", step).ifPresent(rows::add);
     }
     if (layout == ReportLayout.NARRATIVE) {
       List<ReviewAnswer> proceedings =
@@ -322,6 +320,14 @@ record ReportDrafter(
         .flatMap(id -> record.review().step(id).stream())
         .filter(step -> step.outcomeLabel().isPresent() && step.met().isPresent())
         .toList();
+  }
+
+  private Optional<List<String>> meetingRow(String label, StepStatus decision) {
+    return record
+        .answers()
+        .completion(decision)
+        .filter(entry -> entry.event().basedOnSitting().isPresent())
+        .map(entry -> List.of(label, LondonTime.format(entry.happened().day())));
   }
 
   private DecisionMakers decisionMakers() {
