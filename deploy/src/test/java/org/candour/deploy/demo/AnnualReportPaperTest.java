@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
@@ -23,6 +24,7 @@ import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.QuotableFigure;
 import org.candour.application.reporting.periodreports.ReportKey;
+import org.candour.application.reporting.periodreports.ReportTable;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.admin.PartnershipProvisioner;
@@ -293,8 +295,8 @@ class AnnualReportPaperTest {
   }
 
   @Test
-  void its_draft_says_that_a_waiting_referral_is_not_yet_counted() {
-
+  void a_waiting_referral_counts_as_received_open_and_late() {
+    List<Integer> before = referralFigures();
     fixture
         .installation
         .store()
@@ -307,7 +309,7 @@ class AnnualReportPaperTest {
                           "R-AAAA-AAAA",
                           "child-rapid-review",
                           7,
-                          Instant.parse("2026-03-31T12:00:00Z"),
+                          Instant.parse("2026-02-02T12:00:00Z"),
                           PublicReferralRow.State.WAITING,
                           false,
                           Optional.empty()),
@@ -321,15 +323,30 @@ class AnnualReportPaperTest {
               return true;
             });
 
-    assertThat(
-            fixture
-                .casework
-                .periodReports()
-                .view(DUDLEY, key(DUDLEY, 2025))
-                .orElseThrow()
-                .gaps()
-                .toString())
-        .contains("Accept or decline");
+    assertThat(referralFigures()).isEqualTo(before.stream().map(count -> count + 1).toList());
+  }
+
+  private static List<Integer> referralFigures() {
+    List<ReportTable.Line> lines =
+        fixture
+            .casework
+            .periodReports()
+            .view(DUDLEY, key(DUDLEY, 2025))
+            .orElseThrow()
+            .sections()
+            .stream()
+            .flatMap(section -> section.tables().stream())
+            .flatMap(table -> table.lines().stream())
+            .toList();
+    return Stream.of("Received", "Open at the end", "After the limit")
+        .map(
+            label ->
+                lines.stream()
+                    .filter(line -> line.cells().get(0).equals(label))
+                    .mapToInt(line -> Integer.parseInt(line.cells().get(1)))
+                    .findFirst()
+                    .orElse(0))
+        .toList();
   }
 
   @Test

@@ -45,8 +45,8 @@ final class CaseDiary {
   private final TalliedReview tallied;
   private final Map<Long, LocalDate> acts = new HashMap<>();
   private final Set<String> chosen = new HashSet<>();
-  private Optional<DecisionOption> firstOutcome = Optional.empty();
-  private LocalDate firstDecided = TalliedReview.NEVER;
+  private List<StepStatus> firstDecision = List.of();
+  private List<StepStatus> firstSending = List.of();
 
   CaseDiary(TalliedReview tallied) {
     this.tallied = tallied;
@@ -69,24 +69,26 @@ final class CaseDiary {
     state.file().journal().stream().forEach(entry -> acts.putIfAbsent(entry.sequence(), today));
     ReviewStatus review = state.assessment().reviews().get(0);
     Optional<ReviewOutcome> outcome = ReviewOutcome.of(review);
-    // What was sent to an outside body stands, unless the decision is then changed.
+    // What was sent to an outside body stands, unless its entry is withdrawn.
     boolean sentBack =
         review.steps().stream()
             .anyMatch(
                 status -> isOutsideEndorsement(status.step()) && status.history().sentBack() > 0);
+    List<StepStatus> decision = outcome.map(ReviewOutcome::decision).stream().toList();
     Optional<DecisionOption> option = outcome.flatMap(CaseDiary::option);
-    if (sentBack && (option.isEmpty() || option.equals(firstOutcome))) {
-      tallied.outcome = firstOutcome;
-      tallied.decided = firstDecided;
-    } else {
+    if (!sentBack || !stands(tallied.decided, firstDecision, state)) {
+      firstDecision = decision;
+      tallied.decided = finished(decision);
       tallied.outcome = option;
-      tallied.decided = finished(outcome.map(ReviewOutcome::decision).stream().toList());
+      tallied.replaced.clear();
+    } else if (option.isPresent() && !option.equals(tallied.outcome)) {
+      tallied.replaced.putIfAbsent(finished(decision), tallied.outcome);
+      tallied.outcome = option;
     }
     followCalendar(state);
-    if (!sentBack) {
-      firstOutcome = tallied.outcome;
-      firstDecided = tallied.decided;
-      tallied.limitMet = finished(underFirstLimit(review));
+    if (!sentBack || !stands(tallied.limitMet, firstSending, state)) {
+      firstSending = underFirstLimit(review);
+      tallied.limitMet = finished(firstSending);
     }
     tallied.acceptedAsComplete =
         review
@@ -101,6 +103,13 @@ final class CaseDiary {
     review.steps().stream()
         .filter(StepStatus::doneOutside)
         .forEach(status -> released(status.step(), "", finished(List.of(status))));
+  }
+
+  /** Whether steps were finished, by entries that have not since been withdrawn. */
+  private static boolean stands(LocalDate finished, List<StepStatus> steps, CaseState state) {
+    List<Long> active = state.file().journal().active().map(KnownEntry::sequence).toList();
+    return !finished.equals(TalliedReview.NEVER)
+        && steps.stream().flatMap(status -> status.sequence().stream()).allMatch(active::contains);
   }
 
   private static boolean isOutsideEndorsement(Step step) {

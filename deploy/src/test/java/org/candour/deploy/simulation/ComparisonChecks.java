@@ -36,7 +36,7 @@ record ComparisonChecks(World world, Reading reading) {
                             review ->
                                 ReviewCategories.of(review.type).contains(concept)
                                     || review
-                                        .outcome
+                                        .outcomeOn(reading.period().last())
                                         .filter(any -> BY_OUTCOME.contains(concept))
                                         .filter(
                                             option ->
@@ -127,7 +127,7 @@ record ComparisonChecks(World world, Reading reading) {
                 .reviews(Measure.DECISIONS)
                 .map(
                     review ->
-                        review.outcome.stream()
+                        review.outcomeOn(reading.period().last()).stream()
                             .flatMap(option -> option.concepts().stream())
                             .filter(concept -> !concept.equals("joint-review"))
                             .sorted()

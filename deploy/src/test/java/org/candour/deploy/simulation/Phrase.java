@@ -58,7 +58,10 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
               (reading, review) -> review.received.isBefore(reading.period().first()),
               Measure.OPEN,
               Measure.CLOSED),
-          reviews("# led to an? ", (reading, review) -> review.isStatutory(), Measure.DECISIONS),
+          reviews(
+              "# led to an? ",
+              (reading, review) -> review.isStatutory(reading.period().last()),
+              Measure.DECISIONS),
           reviews(
               "\\d{4}, # (rapid reviews?|[^.\\d]*referrals?) (was|were) overdue",
               (reading, review) ->

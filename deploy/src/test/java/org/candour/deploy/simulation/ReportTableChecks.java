@@ -58,7 +58,8 @@ record ReportTableChecks(
       case "costs" -> headline = total(headline, costs());
       case "published-reviews" -> published();
       case "concluded-reviews" -> months(Measure.REVIEWS_CONCLUDED, TalliedReview::concluded);
-      case "open-reviews" -> months(Measure.REVIEWS_UNDER_WAY, review -> review.decided);
+      case "open-reviews" ->
+          months(Measure.REVIEWS_UNDER_WAY, review -> review.begunBy(reading.period().last()));
       case "delayed-reviews" -> counts(reading.delays().map(DelayKind::label));
       case "training" -> training();
       case "audits", "earlier-actions", "recommendations-not-acted-on" -> quotations();
@@ -120,7 +121,12 @@ record ReportTableChecks(
     counts(
         reading
             .reviews(Measure.DECISIONS)
-            .map(review -> review.outcome.map(DecisionOption::label).orElse("Not recorded")));
+            .map(
+                review ->
+                    review
+                        .outcomeOn(reading.period().last())
+                        .map(DecisionOption::label)
+                        .orElse("Not recorded")));
     Stream<String> kinds =
         reading
             .reviews(Measure.DECISIONS)

@@ -6,8 +6,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.DecisionOption;
@@ -43,6 +45,9 @@ final class TalliedReview {
   boolean acceptedAsComplete;
   String limitLength = "None";
   List<Delay> delays = List.of();
+
+  /** The outcomes that were sent back, by the day on which another was chosen. */
+  final NavigableMap<LocalDate, Optional<DecisionOption>> replaced = new TreeMap<>();
 
   /** The days on which a recommendation was not accepted. */
   final List<LocalDate> declined = new ArrayList<>();
@@ -90,12 +95,21 @@ final class TalliedReview {
     return !withdrawn.equals(NEVER);
   }
 
+  Optional<DecisionOption> outcomeOn(LocalDate day) {
+    return Optional.ofNullable(replaced.higherEntry(day)).map(Map.Entry::getValue).orElse(outcome);
+  }
+
+  /** Returns the day since which it had had the outcome that it had on a day. */
+  LocalDate begunBy(LocalDate day) {
+    return Optional.ofNullable(replaced.floorKey(day)).orElse(decided);
+  }
+
   String kind() {
     return isFull() ? outcome.orElseThrow().label() : type.name();
   }
 
-  boolean isStatutory() {
-    return outcome.stream()
+  boolean isStatutory(LocalDate day) {
+    return outcomeOn(day).stream()
         .flatMap(option -> option.concepts().stream())
         .anyMatch(Set.of("statutory-review", "discretionary-statutory-review")::contains);
   }
@@ -128,7 +142,10 @@ final class TalliedReview {
           Stream.of(limitMet, closed, end).allMatch(limit::isBefore)
               && period.contains(Collections.max(List.of(limit.plusDays(1), received)));
       case REVIEWS_UNDER_WAY ->
-          isFull() && !decided.isAfter(end) && concluded.isAfter(end) && closed.isAfter(end);
+          outcomeOn(end).filter(TalliedReview::leadsToReview).isPresent()
+              && !decided.isAfter(end)
+              && concluded.isAfter(end)
+              && closed.isAfter(end);
       case REVIEWS_CONCLUDED -> isFull() && period.contains(concluded);
       case REVIEWS_PUBLISHED -> isFull() && period.contains(published);
       case DEADLINE_MISSED, INQUORATE, DISSENT, OVERRIDDEN, EXTENDED ->

@@ -1,9 +1,13 @@
 package org.candour.engine.assessment;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.Owner;
@@ -58,7 +62,7 @@ public record OutsideSendBack(ReviewStatus before, long sequence) {
         .map(
             step ->
                 undone(step).isEmpty()
-                    ? step
+                    ? keepingLapsedReturns(step)
                     : step.withDeadlines(
                         step.due().stream()
                             .filter(
@@ -66,6 +70,33 @@ public record OutsideSendBack(ReviewStatus before, long sequence) {
                                     due.calculation().isEmpty() || due.anchorSequence() >= sequence)
                             .toList()))
         .toList();
+  }
+
+  /** A return that was no longer needed stays so, unless its agency is given a new date. */
+  private StepStatus keepingLapsedReturns(StepStatus step) {
+    StepStatus was = before.step(step.step().id()).filter(StepStatus::overtaken).orElse(null);
+    if (was == null || !(step.state() == StepStatus.State.OPEN || step.overtaken())) {
+      return step;
+    }
+    Set<String> lapsed = was.awaited();
+    lapsed.retainAll(step.awaited());
+    lapsed.removeIf(agency -> !dates(step, agency).equals(dates(was, agency)));
+    Predicate<StepDeadline> ofLapsed = due -> due.agency().filter(lapsed::contains).isPresent();
+    StepStatus dated =
+        step.withDeadlines(
+            Stream.concat(
+                    was.due().stream().filter(ofLapsed),
+                    step.due().stream().filter(ofLapsed.negate()))
+                .toList());
+    if (step.overtaken() || lapsed.containsAll(step.awaited())) {
+      return dated.with(was.readiness());
+    }
+    return dated.closedFor(
+        Stream.concat(lapsed.stream(), step.closed().stream()).collect(Collectors.toSet()));
+  }
+
+  private static List<Optional<Instant>> dates(StepStatus step, String agency) {
+    return step.owedBy(Optional.of(agency)).due().stream().map(StepDeadline::dueBefore).toList();
   }
 
   public FormerVersion former(List<StepStatus> steps) {
@@ -77,13 +108,13 @@ public record OutsideSendBack(ReviewStatus before, long sequence) {
         before.opened().day());
   }
 
-  /** Returns the step as it was completed, if it has had to be taken again. */
+  /** Returns the step as it was completed or overtaken, if it has had to be taken again. */
   private Optional<StepStatus> undone(StepStatus step) {
     return before
         .step(step.step().id())
         .filter(
             was ->
-                was.state() == StepStatus.State.MET
+                (was.state() == StepStatus.State.MET || was.overtaken())
                     && !(was.step().owner() instanceof Owner.ByAgency))
         .filter(was -> step.earlier().size() <= was.earlier().size())
         .filter(

@@ -106,7 +106,7 @@ public final class CaseSummariser {
         type.name(),
         review.settledEarlier(was -> Optional.of(was.type().concept())).orElse(type.concept()),
         review.opened().day(),
-        outcomeAsDecided(review, progress).map(CaseSummariser::decision),
+        asDecided(review),
         FirstLimit.of(review),
         review
             .settledEarlier(CaseSummariser::signedOff)
@@ -185,36 +185,42 @@ public final class CaseSummariser {
     return ReviewConcepts.FOLLOW_ON_TYPES.contains(review.type().concept());
   }
 
-  /** A decision counts as what it meant when it was made, unless it has since been changed. */
-  private static Optional<ReviewOutcome> outcomeAsDecided(
-      ReviewStatus review, ReviewProgress progress) {
-    return review
-        .settledEarlier(
-            was ->
-                ReviewOutcome.of(was)
-                    .filter(
-                        made ->
-                            Stream.concat(review.steps().stream(), review.retired().stream())
-                                .anyMatch(
-                                    step ->
-                                        step.state() == StepStatus.State.MET
-                                            && step.sequence().equals(made.decision().sequence())
-                                            && step.outcome().equals(made.decision().outcome()))))
-        .filter(
-            made ->
-                progress
-                    .outcome()
-                    .filter(latest -> latest.decided().start().isAfter(made.decided().start()))
-                    .filter(
-                        latest ->
-                            !latest.option().equals(made.option())
-                                || !latest
-                                    .decision()
-                                    .step()
-                                    .id()
-                                    .equals(made.decision().step().id()))
-                    .isEmpty())
-        .or(progress::outcome);
+  /**
+   * A decision counts as what it meant when it was made. If it is sent back and made differently,
+   * it keeps its day, and the new outcome applies only from then on.
+   */
+  private static Optional<ReviewSummary.Decision> asDecided(ReviewStatus review) {
+    List<ReviewOutcome> made = outcomes(review).filter(each -> stands(each, review)).toList();
+    if (made.isEmpty()) {
+      return Optional.empty();
+    }
+    ReviewOutcome last = made.get(0);
+    ReviewSummary.Decision decision = decision(last);
+    for (ReviewOutcome next : made) {
+      boolean sameStep = next.decision().step().id().equals(last.decision().step().id());
+      if (next.decided().start().isAfter(last.decided().start())
+          && !(sameStep && next.option().equals(last.option()))) {
+        decision = sameStep ? decision.changedTo(decision(next)) : decision(next);
+        last = next;
+      }
+    }
+    return Optional.of(decision);
+  }
+
+  /** Returns the outcome in each of a review's states, oldest first. */
+  private static Stream<ReviewOutcome> outcomes(ReviewStatus review) {
+    return Stream.concat(
+        review.former().stream().flatMap(former -> outcomes(former.review())),
+        ReviewOutcome.of(review).stream());
+  }
+
+  private static boolean stands(ReviewOutcome made, ReviewStatus review) {
+    return Stream.concat(review.steps().stream(), review.retired().stream())
+        .anyMatch(
+            step ->
+                step.state() == StepStatus.State.MET
+                    && step.sequence().equals(made.decision().sequence())
+                    && step.outcome().equals(made.decision().outcome()));
   }
 
   private static ReviewSummary.Decision decision(ReviewOutcome outcome) {
@@ -226,7 +232,8 @@ public final class CaseSummariser {
             .map(option -> Set.copyOf(option.concepts()))
             .orElse(Set.of()),
         Optional.of(outcome.decided().day()),
-        outcome.decision().doneOutside());
+        outcome.decision().doneOutside(),
+        Optional.empty());
   }
 
   private ReviewSummary.Position position(ReviewStatus review, ReviewProgress progress) {

@@ -128,7 +128,9 @@ public record ReviewSummary(
     MATTER,
     IMPORTED,
     /** Imported recommendations and actions whose review is a case, or is not named. */
-    IMPORTED_PLAN
+    IMPORTED_PLAN,
+    /** A public referral that has been neither accepted nor declined, and so has no case. */
+    WAITING
   }
 
   /**
@@ -136,21 +138,49 @@ public record ReviewSummary(
    *
    * @param option the id of the option chosen; empty if an import gave only the date
    * @param concepts what the option counts as, in the shared vocabulary
-   * @param day empty if an import gave only the outcome
+   * @param day when it was first made; empty if an import gave only the outcome
+   * @param change present if it was sent back, and then made differently
    */
   public record Decision(
       String option,
       String label,
       Set<String> concepts,
       Optional<LocalDate> day,
-      boolean doneOutside) {
+      boolean doneOutside,
+      Optional<Change> change) {
+
+    /** When a decision took its outcome, and what it was until then. */
+    public record Change(LocalDate day, Decision from) {}
+
     public Decision {
       concepts = Set.copyOf(concepts);
     }
 
     /** Creates a decision that was not entered with a review already under way. */
     public Decision(String option, String label, Set<String> concepts, Optional<LocalDate> day) {
-      this(option, label, concepts, day, false);
+      this(option, label, concepts, day, false, Optional.empty());
+    }
+
+    /** Returns the day since which it has had its outcome. */
+    public Optional<LocalDate> since() {
+      return change.map(Change::day).or(this::day);
+    }
+
+    Decision changedTo(Decision next) {
+      return new Decision(
+          next.option,
+          next.label,
+          next.concepts,
+          day,
+          doneOutside,
+          next.day.map(on -> new Change(on, this)));
+    }
+
+    Decision asAt(LocalDate end) {
+      return change
+          .filter(made -> made.day.isAfter(end))
+          .map(made -> made.from.asAt(end))
+          .orElse(this);
     }
   }
 
@@ -167,6 +197,10 @@ public record ReviewSummary(
 
   public boolean imported() {
     return kind == Kind.IMPORTED || kind == Kind.IMPORTED_PLAN;
+  }
+
+  public boolean isWaiting() {
+    return kind == Kind.WAITING;
   }
 
   /** Returns what a live review has become, or else the name of its type. */
@@ -213,7 +247,7 @@ public record ReviewSummary(
 
   /** Whether it counts as a referral. A follow-on review is part of the referral that led to it. */
   public boolean countsAsReferral() {
-    return countsAsReview() && !route.followsOn();
+    return isWaiting() || (countsAsReview() && !route.followsOn());
   }
 
   /** Returns the day on which it met its first time limit, if that was in time. */
@@ -315,7 +349,9 @@ public record ReviewSummary(
             typeName,
             concept,
             received,
-            decision.filter(made -> reached.test(made.day().orElse(received))),
+            decision
+                .filter(made -> reached.test(made.day().orElse(received)))
+                .map(made -> made.asAt(day)),
             limit.map(first -> first.asAt(day)),
             signedOff.filter(reached),
             published.filter(reached),

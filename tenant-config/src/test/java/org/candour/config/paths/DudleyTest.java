@@ -100,6 +100,51 @@ class DudleyTest {
   }
 
   @Test
+  void a_different_second_outcome_keeps_the_decisions_day_and_counts_only_from_its_own() {
+    sendReport();
+    LocalDate yearEnd = LocalDate.of(2026, 3, 31);
+    ReviewSummary before = summary().reviews().get(0);
+    path.on("2026-04-07").does(path.answers("national-panel", "does-not-endorse", Map.of()));
+
+    decide("2026-04-14", "alternative");
+
+    ReviewSummary after = summary().reviews().get(0);
+    assertEquals(before.decided(), after.decided());
+    assertEquals(before.limit(), after.limit());
+    assertEquals(before.decision(), after.asAt(yearEnd).orElseThrow().decision());
+    assertEquals("alternative", after.decision().orElseThrow().option());
+    assertEquals(LocalDate.of(2026, 4, 14), FullReviews.begun(after));
+
+    path.by("social-worker")
+        .attachesReport("template-to-panel")
+        .does(path.done("template-to-panel"));
+    path.on("2026-05-05")
+        .by("business-manager")
+        .does(path.answers("national-panel", "does-not-endorse", Map.of()));
+
+    assertEquals(after.decision(), summary().reviews().get(0).decision());
+  }
+
+  @Test
+  void the_national_panels_disagreement_does_not_reopen_returns_that_had_lapsed() {
+    sendReport();
+    var lapsed = path.step("scoping-returned").due();
+
+    path.on("2026-04-07").does(path.answers("national-panel", "does-not-endorse", Map.of()));
+
+    assertTrue(path.step("scoping-returned").overtaken());
+    assertThat(summary().tasks()).extracting(OwedTask::step).doesNotContain("scoping-returned");
+
+    path.does(path.agencies("icb"));
+
+    assertThat(path.step("scoping-returned").awaited()).containsExactly("icb");
+
+    decide("2026-04-14", "cspr");
+
+    assertThat(path.step("scoping-returned").due()).containsAll(lapsed);
+  }
+
+  @Test
   void a_review_that_the_national_panel_accepts_as_complete_is_concluded() {
     sendReport();
     path.on("2026-04-07").does(path.answers("national-panel", "accepts-as-complete", Map.of()));

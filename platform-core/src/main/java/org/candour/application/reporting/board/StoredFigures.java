@@ -68,7 +68,9 @@ record StoredFigures(SummaryProjector records) {
                 .map(agency -> agency.id() + agency.parent())
                 .sorted()
                 .toList(),
-            active.reviews().stream().map(review -> review.subject() + review.review()).toList(),
+            active.reviewsAndWaiting().stream()
+                .map(review -> review.subject() + review.review())
+                .toList(),
             asStored(new PaperFigures(register, active, Optional.empty())));
     return UUID.nameUUIDFromBytes(inputs.toString().getBytes(StandardCharsets.UTF_8)).toString();
   }

@@ -58,7 +58,7 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
     return List.of(
         reader.canSee(row.review())
             ? reader.forDisplay(row.review()).reference()
-            : "A review that you cannot open",
+            : row.review().isWaiting() ? "A waiting referral" : "A review that you cannot open",
         limit.usedText(lastDay(row), calendar)
             + (limit.met().isEmpty() && row.review().isRunning() ? " so far" : ""),
         limit.lengthText(),

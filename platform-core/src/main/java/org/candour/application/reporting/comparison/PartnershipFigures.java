@@ -105,7 +105,9 @@ public record PartnershipFigures(
   /** Returns the figures of each type that has a review, in alphabetical order. */
   public Map<String, PartnershipFigures> byType() {
     Map<String, PartnershipFigures> types = new TreeMap<>();
-    figures.reviews().forEach(review -> types.computeIfAbsent(review.concept(), this::ofType));
+    figures
+        .reviewsAndWaiting()
+        .forEach(review -> types.computeIfAbsent(review.concept(), this::ofType));
     return types;
   }
 

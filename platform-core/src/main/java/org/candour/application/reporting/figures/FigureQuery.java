@@ -35,9 +35,9 @@ public record FigureQuery(RequestContext request) {
   public record Headlines(int onTime, int late) {}
 
   /** Counts them without reading the cases that are settled, of which none is under way. */
-  public Headlines headlines() {
+  public Headlines headlines(boolean referralsWait) {
     ReportPeriod year = currentYear();
-    Figures unsettled = thisYear(summaries().readToCountUnsettled(year.first()));
+    Figures unsettled = thisYear(summaries().readToCountUnsettled(year.first(), referralsWait));
     SummaryRepository.Timeliness settled =
         request
             .repository(SummaryRepository.class)

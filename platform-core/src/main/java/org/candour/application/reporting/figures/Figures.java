@@ -155,6 +155,11 @@ public record Figures(
     return records.stream().filter(ReviewSummary::countsAsReview).toList();
   }
 
+  /** Also has the public referrals that are waiting to become reviews. */
+  public List<ReviewSummary> reviewsAndWaiting() {
+    return only(row -> row.countsAsReview() || row.isWaiting()).records;
+  }
+
   /** Lists the work that other areas lead, such as "1 case passed to another area", if any. */
   public Optional<String> ledElsewhere() {
     List<String> parts = new ArrayList<>();
@@ -227,6 +232,6 @@ public record Figures(
   }
 
   private List<CountedRow> dated(Function<ReviewSummary, Optional<LocalDate>> date) {
-    return CountedRow.dated(reviews(), period, date);
+    return CountedRow.dated(reviewsAndWaiting(), period, date);
   }
 }

@@ -95,7 +95,7 @@ public final class FullReviews {
     return review
         .decision()
         .filter(made -> !made.concepts().isEmpty())
-        .flatMap(ReviewSummary.Decision::day)
+        .flatMap(ReviewSummary.Decision::since)
         .orElse(review.received());
   }
 

@@ -1,18 +1,13 @@
 package org.candour.application.reporting.late;
 
-import java.time.LocalDate;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.referral.ReferralAccess;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.referral.PublicReferralRepository;
-import org.candour.application.common.store.referral.PublicReferralRow;
-import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.time.LondonTime;
-import org.candour.engine.progress.FirstLimit;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.application.reporting.summary.WaitingReferrals;
 import org.candour.engine.summary.CaseSummary;
 import org.candour.engine.summary.OwedTask;
 
@@ -21,13 +16,13 @@ record LateReferrals(RequestContext request) {
 
   Stream<SingleTask> waiting() {
     ReferralAccess access = ReferralAccess.of(request);
-    return request
-        .repository(PublicReferralRepository.class)
-        .waitingSince(request.partnership(), LondonTime.endOf(lastLateArrival()))
-        .stream()
+    WaitingReferrals referrals = new WaitingReferrals(new ReviewSummaryQuery(request).projector());
+    return referrals.possiblyLate().stream()
         .flatMap(
             row ->
-                waiting(row)
+                referrals
+                    .timing(row)
+                    .flatMap(timing -> ifBehind(toDecide(timing), row.reference(), "referrals/"))
                     .filter(
                         late ->
                             access.exclusions(row).stream()
@@ -35,46 +30,9 @@ record LateReferrals(RequestContext request) {
                     .stream());
   }
 
-  private Optional<SingleTask> waiting(PublicReferralRow row) {
-    return request
-        .data()
-        .history()
-        .version(row.framework())
-        .flatMap(framework -> framework.pathway(row.type()))
-        .map(
-            type ->
-                new OwedTask(
-                    "",
-                    "",
-                    "Accept or decline the referral",
-                    OwedTask.Party.BUSINESS_UNIT,
-                    timing(type, LondonTime.dayOf(row.received())),
-                    false))
-        .flatMap(task -> ifBehind(task, row.reference(), "referrals/"));
-  }
-
-  /**
-   * Returns a day after which no late referral arrived, so that a flood of new ones is not read.
-   */
-  private LocalDate lastLateArrival() {
-    LocalDate today = request.today();
-    LocalDate earliest = today.minusMonths(1);
-    List<ReviewType> types =
-        request.data().history().versions().stream()
-            .flatMap(framework -> framework.caseTypes().stream())
-            .filter(type -> timing(type, earliest).isBehind(request.now()))
-            .toList();
-    return Stream.iterate(today, earliest::isBefore, day -> day.minusDays(1))
-        .filter(day -> types.stream().anyMatch(type -> timing(type, day).isBehind(request.now())))
-        .findFirst()
-        .orElse(earliest);
-  }
-
-  /** A review's first limit counts from when its referral arrived, even if nobody has read it. */
-  private OwedTask.Timing timing(ReviewType type, LocalDate received) {
-    return FirstLimit.of(type, received, Optional.empty(), request.data().calendar())
-        .map(limit -> OwedTask.Timing.of(OwedTask.Kind.DEADLINE, limit.due()))
-        .orElseGet(() -> OwedTask.Timing.of(OwedTask.Kind.UNDATED, received));
+  private static OwedTask toDecide(OwedTask.Timing timing) {
+    return new OwedTask(
+        "", "", "Accept or decline the referral", OwedTask.Party.BUSINESS_UNIT, timing, false);
   }
 
   Optional<SingleTask> withoutReview(CaseRow row, CaseSummary summary) {

@@ -9,10 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.common.referral.ReferralAccess;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.ThemeIndex;
@@ -21,7 +19,6 @@ import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.learning.Theme;
 import org.candour.domain.pathway.PeriodReportTemplate;
-import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ReviewSummary;
 import org.jspecify.annotations.Nullable;
@@ -66,23 +63,9 @@ final class DraftContext {
     return figures.only(row -> section.covers(row.type()));
   }
 
-  /** Whether accepting a referral that the caller can see would change a section's figures. */
-  boolean hasWaitingReferral(PeriodReportTemplate.Section section) {
-    return request.caller().canSeePublicReferrals()
-        && request
-            .repository(PublicReferralRepository.class)
-            .waitingSince(request.partnership(), LondonTime.endOf(period.last()))
-            .stream()
-            .filter(row -> section.covers(row.type()))
-            .anyMatch(
-                row ->
-                    ReferralAccess.of(request).exclusions(row).stream()
-                        .noneMatch(closed -> closed.person().equals(request.person())));
-  }
-
   /** Returns the live records as they are today, since one can be entered after its period. */
   Stream<ReviewSummary> recordedToDate() {
-    return today.includingConflicts().stream().filter(row -> !row.imported());
+    return today.includingConflicts().stream().filter(row -> !row.imported() && !row.isWaiting());
   }
 
   /** Returns when its report was withdrawn, even after the period. */

@@ -31,12 +31,6 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
       section
           .registers()
           .forEach(register -> tables.addAll(new RegisterTables(draft, section).of(register)));
-      if (section.shows().contains(PeriodReportTemplate.Listing.REFERRALS)
-          && draft.hasWaitingReferral(section)) {
-        draft.gap(
-            section,
-            "A public referral is still waiting, so it is not counted. Accept or decline it before you send the report.");
-      }
       if (draft.quotations.takeOmissions()) {
         draft.gap(
             section,

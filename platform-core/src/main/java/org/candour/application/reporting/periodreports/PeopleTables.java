@@ -127,7 +127,7 @@ record PeopleTables(DraftContext draft, PeriodReportTemplate.Section section) {
     Map<String, List<CountedRow>> groups = new LinkedHashMap<>();
     question.options().forEach(option -> groups.put(option.label(), new ArrayList<>()));
     for (ReviewSummary review : draft.figures(section).records()) {
-      if (review.ended().filter(draft.period.first()::isAfter).isPresent()) {
+      if (review.isWaiting() || review.ended().filter(draft.period.first()::isAfter).isPresent()) {
         continue;
       }
       if (review.imported()) {

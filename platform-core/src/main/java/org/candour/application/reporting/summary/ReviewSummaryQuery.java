@@ -63,17 +63,21 @@ public record ReviewSummaryQuery(RequestContext request) {
                 .current(
                     repository().withActionsDueBefore(request.partnership(), today),
                     summary -> true),
-            history().withOpenActions(request.partnership(), Optional.of(today)));
+            history().withOpenActions(request.partnership(), Optional.of(today)),
+            List.of());
   }
 
   /**
-   * Returns enough to count reviews, but not actions, since a day, without the settled cases. Call
-   * it before reading their tally, which it brings up to date.
+   * Returns enough to count the time limits met or missed since a day, without the settled cases.
+   * Call it before reading their tally, which it brings up to date.
    */
-  public ReviewSummaries readToCountUnsettled(LocalDate since) {
+  public ReviewSummaries readToCountUnsettled(LocalDate since, boolean referralsWait) {
+    WaitingReferrals waiting = new WaitingReferrals(projector());
     return projector()
         .toCount(
-            projector().unsettled(), history().activeWithoutItems(request.partnership(), since));
+            projector().unsettled(),
+            history().activeWithoutItems(request.partnership(), since),
+            referralsWait ? waiting.summarise(waiting.possiblyLate()) : List.of());
   }
 
   /** Returns the cases that are active or late, without imported history. */
@@ -149,7 +153,7 @@ public record ReviewSummaryQuery(RequestContext request) {
   private ReviewSummaries read(Map<String, CaseSummary> cases, List<PastReview> imported) {
     return new ReviewSummaries(
         request.today(),
-        projector().rows(cases, imported),
+        projector().rows(cases, imported, new WaitingReferrals(projector()).all()),
         access(cases, imported, hidden(cases, conflicts())));
   }
 
@@ -183,6 +187,9 @@ public record ReviewSummaryQuery(RequestContext request) {
     imported.forEach(
         review -> review.continuedIn().ifPresent(live -> caseOf.put(review.id(), live.id())));
     return row -> {
+      if (row.isWaiting()) {
+        return ReviewSummaries.Access.COUNTED;
+      }
       if (conflicts.contains(caseOf.getOrDefault(row.subject(), row.subject()))) {
         return ReviewSummaries.Access.CONFLICT;
       }

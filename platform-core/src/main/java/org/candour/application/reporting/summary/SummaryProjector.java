@@ -40,12 +40,14 @@ public record SummaryProjector(
   /** Returns what the figures count from a day on, for no reader. */
   public ReviewSummaries countedSince(LocalDate first) {
     return toCount(
-        since(first), tx.repository(HistoryRepository.class).activeSince(partnership, first));
+        since(first),
+        tx.repository(HistoryRepository.class).activeSince(partnership, first),
+        new WaitingReferrals(this).all());
   }
 
   /** Returns the cases that are active or late, for no reader. */
   public ReviewSummaries countedActive() {
-    return toCount(active(), List.of());
+    return toCount(active(), List.of(), new WaitingReferrals(this).all());
   }
 
   Map<String, CaseSummary> active() {
@@ -91,12 +93,16 @@ public record SummaryProjector(
     return cases;
   }
 
-  ReviewSummaries toCount(Map<String, CaseSummary> cases, List<PastReview> imported) {
+  ReviewSummaries toCount(
+      Map<String, CaseSummary> cases, List<PastReview> imported, List<ReviewSummary> waiting) {
     return new ReviewSummaries(
-        LondonTime.dayOf(now), rows(cases, imported), row -> ReviewSummaries.Access.COUNTED);
+        LondonTime.dayOf(now),
+        rows(cases, imported, waiting),
+        row -> ReviewSummaries.Access.COUNTED);
   }
 
-  List<ReviewSummary> rows(Map<String, CaseSummary> cases, List<PastReview> imported) {
+  List<ReviewSummary> rows(
+      Map<String, CaseSummary> cases, List<PastReview> imported, List<ReviewSummary> waiting) {
     List<ReviewSummary> rows = new ArrayList<>();
     cases.values().forEach(summary -> rows.addAll(summary.reviews()));
     PastReviewSummariser past = new PastReviewSummariser(data);
@@ -105,6 +111,7 @@ public record SummaryProjector(
         imported.stream().map(review -> tracked.update(review, past.summarise(review))).toList();
     rows.replaceAll(tracked::remainder);
     rows.addAll(pastRows);
+    rows.addAll(waiting);
     return rows;
   }
 

@@ -76,7 +76,10 @@ record HomeQuery(
     MeetingsAheadQuery ahead = new MeetingsAheadQuery(request, to);
     List<ListRows.MeetingRow> meetings = ahead.until(end);
     Optional<FigureQuery.Headlines> figures =
-        chair ? Optional.of(new FigureQuery(request).headlines()) : Optional.empty();
+        chair
+            ? Optional.of(
+                new FigureQuery(request).headlines(withRows.contains(HomeList.PUBLIC_REFERRALS)))
+            : Optional.empty();
     return new HomeView(
         request.caller(),
         tasks(contact ? REQUESTS : TASKS),
