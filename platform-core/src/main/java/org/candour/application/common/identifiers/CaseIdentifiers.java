@@ -266,7 +266,9 @@ public record CaseIdentifiers(
     if (answer.value() instanceof Value.Text text) {
       schoolsIn(text.text())
           .forEach(school -> schools.add(SENTENCE_OPENING.matcher(school.group()).replaceAll("")));
-      addText(meaning, text.text().replace(Value.Erased.MARKER, "").strip());
+      addText(
+          meaning,
+          text.text().replace(Value.Erased.MARKER, "").replace(RestrictedWords.MARKER, "").strip());
     } else if (meaning == Meaning.SUBJECT_DEATH || meaning == Meaning.DEATH) {
       answer.value().knownDay().filter(PartialDate::whole).ifPresent(deaths::add);
     } else if (meaning == Meaning.SUBJECT_BIRTH || meaning == Meaning.BIRTH) {

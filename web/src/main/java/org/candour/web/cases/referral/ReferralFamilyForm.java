@@ -17,6 +17,7 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.time.PartialDate;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -147,15 +148,15 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
   }
 
   /**
-   * An unsafe address is protected in the family's details, and others may live there too, so no
-   * address is then copied.
+   * An unsafe address is protected in the family's details, and others may live there too, so every
+   * address is then marked as withheld.
    */
   private Map<String, Value> forPolicyList(int number) {
     Map<String, Value> details = links().described(number);
     if (submitted.fields().keySet().stream()
         .anyMatch(
             name -> name.endsWith(FamilyFields.DO_NOT_CONTACT) && submitted.is(name, "yes"))) {
-      details.remove(FamilyFields.ADDRESS);
+      details.replace(FamilyFields.ADDRESS, new Value.Text(RestrictedWords.MARKER));
     }
     return details;
   }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.web.CasePageFixture;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -116,7 +117,9 @@ class ReferralFormTest {
                 "yes")
             .command();
 
-    assertThat(referral.answers().toString()).contains("Sam").doesNotContain("Refuge");
+    assertThat(referral.answers().toString())
+        .contains("Sam", RestrictedWords.MARKER)
+        .doesNotContain("Refuge");
     assertThat(referral.family().toString()).contains("Refuge");
   }
 
