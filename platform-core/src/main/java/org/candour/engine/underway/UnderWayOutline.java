@@ -26,6 +26,8 @@ import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepLabels;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.family.Deaths;
+import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.SubjectFields;
 import org.candour.engine.progress.ReviewProgress;
 
@@ -40,7 +42,11 @@ import org.candour.engine.progress.ReviewProgress;
 public final class UnderWayOutline {
   private static final Set<Meaning> IDENTIFY_CASE =
       Set.of(
-          Meaning.SUBJECT_NAME, Meaning.SUBJECT_BIRTH, Meaning.INCIDENT_DATE, Meaning.SUBJECT_DIED);
+          Meaning.SUBJECT_NAME,
+          Meaning.SUBJECT_BIRTH,
+          Meaning.INCIDENT_DATE,
+          Meaning.SUBJECT_DIED,
+          Meaning.SUBJECT_DEATH);
   private static final Field APPOINTEE =
       Field.ofPersonal(PastStep.APPOINTEE, "Name of the person appointed", FieldKind.TEXT);
   private static final Field OWN_REFERENCE =
@@ -128,6 +134,15 @@ public final class UnderWayOutline {
   /** Returns the fact that names the subject; empty if the review is about no one person. */
   public Optional<Field> name() {
     return facts().stream().filter(fact -> fact.meaning() == Meaning.SUBJECT_NAME).findFirst();
+  }
+
+  /**
+   * Returns the date of death as a detail of each subject, unless the policy holds it as a fact.
+   */
+  public List<Field> subjectDetails() {
+    return name().isPresent() && FamilyFields.ofSubject(framework).contains(Deaths.DATE)
+        ? List.of(Deaths.DATE)
+        : List.of();
   }
 
   /** Returns the facts that are asked again for each further subject. */

@@ -52,6 +52,10 @@ record UnderWayForm(UnderWayOutline outline, FormData data, LocalDate today) {
     return named(FormAnswers.FACT, outline.facts());
   }
 
+  List<Asked> subjectDetails() {
+    return named("subject-", outline.subjectDetails());
+  }
+
   List<Asked> referralQuestions() {
     return named(FormAnswers.ANSWER, outline.referralQuestions());
   }
@@ -71,8 +75,10 @@ record UnderWayForm(UnderWayOutline outline, FormData data, LocalDate today) {
     return Stream.concat(details(index).stream(), ownFacts(index).stream()).toList();
   }
 
-  private static List<Asked> details(int index) {
-    return named("other-" + index + "-", List.of(NAME, BORN));
+  private List<Asked> details(int index) {
+    return named(
+        "other-" + index + "-",
+        Stream.concat(Stream.of(NAME, BORN), outline.subjectDetails().stream()).toList());
   }
 
   private List<Asked> ownFacts(int index) {
@@ -109,7 +115,8 @@ record UnderWayForm(UnderWayOutline outline, FormData data, LocalDate today) {
 
   private List<Control<?>> controls() {
     List<Control<?>> controls = new ArrayList<>();
-    Stream.concat(facts().stream(), referralQuestions().stream())
+    Stream.of(facts(), subjectDetails(), referralQuestions())
+        .flatMap(List::stream)
         .map(this::control)
         .forEach(controls::add);
     for (int index : startedPeople()) {
@@ -193,7 +200,7 @@ record UnderWayForm(UnderWayOutline outline, FormData data, LocalDate today) {
       subjects.put(relatives.size(), values(ownFacts(index)));
       relatives.add(values(details(index)));
     }
-    return ReferralCommand.ReferredFamily.of(Map.of(), relatives)
+    return ReferralCommand.ReferredFamily.of(values(subjectDetails()), relatives)
         .map(family -> family.withSubjects(subjects));
   }
 

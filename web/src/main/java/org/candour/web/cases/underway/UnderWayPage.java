@@ -95,7 +95,11 @@ public record UnderWayPage(
             Stream.concat(
                     form.facts().stream().filter(identifies), form.referralQuestions().stream())
                 .toList()),
-        inputs(form.facts().stream().filter(identifies.negate()).toList()),
+        inputs(
+            Stream.concat(
+                    form.facts().stream().filter(identifies.negate()),
+                    form.subjectDetails().stream())
+                .toList()),
         IntStream.range(0, form.others()).mapToObj(index -> inputs(form.person(index))).toList(),
         outline.framework().agencies().values().stream()
             .map(agency -> new Option(agency.id(), agency.name()))

@@ -64,6 +64,26 @@ class UnderWayFormTest {
   }
 
   @Test
+  void takes_each_subjects_date_of_death() {
+    UnderWayForm form =
+        form(
+            formData(
+                "subject-died-on",
+                "3/8/2026",
+                "others",
+                "1",
+                "other-0-name",
+                "Oscar",
+                "other-0-died-on",
+                "4/8/2026"));
+    var family = form.command().referral().family().orElseThrow();
+
+    assertThat(List.of(family.subject(), family.relatives().get(0)))
+        .extracting(details -> details.get("died-on").displayText())
+        .containsExactly("3 August 2026", "4 August 2026");
+  }
+
+  @Test
   void starts_from_an_imported_review() {
     PastReview past =
         new PastReview(
