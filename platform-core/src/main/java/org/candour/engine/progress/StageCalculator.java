@@ -74,13 +74,31 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
     int current = current(groups).orElse(-1);
     List<ReviewStage> stages = new ArrayList<>();
     stages.add(new ReviewStage(REFERRAL, State.COMPLETED, List.of()));
+    boolean beforeDecision = true;
     for (int i = 0; i < groups.size(); i++) {
       Group group = groups.get(i);
+      beforeDecision &= !holdsMainDecision(group);
+      State state = beforeDecision && askedNoAgency(group) ? State.NOT_NEEDED : state(group);
       stages.add(
-          new ReviewStage(
-              group.name(), i == current ? State.CURRENT : state(group), group.steps()));
+          new ReviewStage(group.name(), i == current ? State.CURRENT : state, group.steps()));
     }
     return stages;
+  }
+
+  private boolean holdsMainDecision(Group group) {
+    return PathwayOutline.of(review.type()).mainDecisions().stream()
+        .anyMatch(main -> group.steps().stream().anyMatch(s -> s.step().id().equals(main.id())));
+  }
+
+  /** Whether a stage that gathers returns is over without any having been asked for. */
+  private static boolean askedNoAgency(Group group) {
+    List<StepStatus> returns =
+        group.steps().stream()
+            .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+            .toList();
+    return group.isFinished()
+        && !returns.isEmpty()
+        && returns.stream().allMatch(step -> step.agencies().isEmpty() && !step.doneOutside());
   }
 
   private static State state(Group group) {

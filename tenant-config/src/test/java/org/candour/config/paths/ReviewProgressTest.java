@@ -158,6 +158,20 @@ class ReviewProgressTest {
   }
 
   @Test
+  void returns_that_no_agency_was_asked_for_are_not_completed() {
+    String withOtherWork =
+        FRAMEWORK.replace(
+            "      decide:\n",
+            "      begin: { duty: Begun, stage: Returns, who: manager, rule: NS-G-01 }\n      decide:\n");
+    CaseDriver c =
+        CaseDriver.of(read(withOtherWork).framework().orElseThrow()).post("manager", "director");
+    c.by("manager").refers("appraisal", "council", Map.of(), Map.of());
+    c.does(c.done("begin")).by("director").does(c.decides("decide", "review", Map.of()));
+
+    assertThat(stages(c)).contains("Returns NOT_NEEDED");
+  }
+
+  @Test
   void a_return_that_was_overdue_stays_missed_and_can_still_be_sent() {
     CaseDriver c = decided(FRAMEWORK, "2026-03-16", "review");
     assertThat(c.step("returns").due())
