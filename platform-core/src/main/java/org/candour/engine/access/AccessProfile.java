@@ -48,6 +48,7 @@ public record AccessProfile(
     Appointments appointments = authority.appointments();
     Set<String> parties = new TreeSet<>();
     parties.add(Parties.person(person));
+    parties.add(Parties.familyLead(person));
     authority.postsOf(person).forEach(post -> parties.add(Parties.post(post)));
     appointments.reviewRolesOf(person, day).forEach(role -> parties.add(Parties.commission(role)));
     if (!authority.isScrutineer(person)) {

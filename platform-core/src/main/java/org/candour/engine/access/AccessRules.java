@@ -64,11 +64,11 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     }
     AccessProfile profile = profile(person);
     return profile.everyCase().isEmpty()
-        && !AccessRecord.of(caseFile.journal()).hasGrantOn(person, profile.day())
         && parties().all().stream()
+            .filter(party -> party.appliesOn(profile.day()))
             .map(Party::code)
             .filter(profile.parties()::contains)
-            .allMatch(Parties.person(person)::equals);
+            .allMatch(Parties.familyLead(person)::equals);
   }
 
   /** Whether they can open the case and act in it for an agency that they work for. */
@@ -255,7 +255,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
                       code, new Party(code, "Asked to write a section", Optional.empty())));
     }
     Contacts.lead(caseFile.journal())
-        .map(Parties::person)
+        .map(Parties::familyLead)
         .ifPresent(
             code ->
                 all.put(code, new Party(code, "Lead contact for the family", Optional.empty())));

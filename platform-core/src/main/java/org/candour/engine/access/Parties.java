@@ -26,6 +26,9 @@ import org.candour.engine.assessment.ReviewRoles;
  * @param excluded from whom it is kept, whatever they are
  */
 public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<PersonId> excluded) {
+  /** Starts the code of the family's lead contact, who does not act for an agency by being that. */
+  public static final String FAMILY_LEAD = "lead:";
+
   private static final String POST = "post:";
   private static final String COMMISSION = "commission:";
 
@@ -38,10 +41,10 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
   /**
    * A party to a case.
    *
-   * @param code starts with {@code post:}, {@code body:}, {@code seat:} or {@code person:}; or, for
-   *     an agency, {@code contact:} or {@code answers:} with a person, {@code contact:} or {@code
-   *     asked:} for stand-ins, and {@code agency:} for legacy agency-wide access. Body and seat
-   *     codes include the framework version that defines the membership
+   * @param code starts with {@code post:}, {@code body:}, {@code seat:}, {@code lead:} or {@code
+   *     person:}; or, for an agency, {@code contact:} or {@code answers:} with a person, {@code
+   *     contact:} or {@code asked:} for stand-ins, and {@code agency:} for legacy agency-wide
+   *     access. Body and seat codes include the framework version that defines the membership
    * @param why a description of the party's involvement
    * @param until the last day it applies; empty if open-ended
    */
@@ -144,6 +147,10 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
 
   static String person(PersonId person) {
     return "person:" + person.value();
+  }
+
+  static String familyLead(PersonId person) {
+    return FAMILY_LEAD + person.value();
   }
 
   static String body(String body, int version) {

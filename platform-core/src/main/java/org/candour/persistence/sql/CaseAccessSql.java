@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.access.Parties;
 
 /**
  * Builds the SQL conditions that restrict a list to the cases a user may access.
@@ -60,10 +61,12 @@ record CaseAccessSql(PartnershipId partnership, AccessScope to) {
     return hasAccess(column, "", values);
   }
 
-  /** Like {@link #and}, but being named in a case in person does not bring an agency's tasks. */
+  /** Like {@link #and}, but being the family's lead contact does not bring an agency's tasks. */
   String andTask(String column, String owner, List<Object> values) {
     String party =
-        " and (q.party not like 'person:%' or q.valid_until is not null or "
+        " and (q.party not like '"
+            + Parties.FAMILY_LEAD
+            + "%' or "
             + owner
             + " not like 'agency:%')";
     return " and " + notExcluded(column, values) + " and " + hasAccess(column, party, values);

@@ -15,6 +15,7 @@ import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.Families;
+import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -276,5 +277,15 @@ class ContactServiceTest {
         .contains(reference);
     assertThat(at.casework().lists().work(at.user("lead"), true, 1).toString())
         .doesNotContain(reference);
+
+    at.appoint("guest", "council", "agency", Optional.empty());
+    TenantUser guest = at.user("guest");
+    at.casework().access().requestAccess(guest, reference, "A visit.", CommandOptions.now());
+    LocalDate until = LondonTime.dayOf(at.now()).plusDays(7);
+    at.changeAccess("manager", reference, new AccessCommand.GiveAccess(guest.person(), until));
+    at.onCase("manager", reference, new ContactCommand.NameFamilyContact(guest.person()));
+    assertThat(at.casework().lists().work(guest, true, 1).toString())
+        .as("a lead who is also in the case for another reason")
+        .contains(reference);
   }
 }
