@@ -46,6 +46,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
@@ -217,6 +218,10 @@ class ReviewerAppointmentTest {
         .last()
         .extracting(CommissionView.Reviewer::name)
         .isEqualTo("Ivo Lane");
+    assertThat(review(MANAGER).review().steps())
+        .flatMap(StepStatus::due)
+        .flatMap(due -> due.unassignedReason().stream().toList())
+        .containsOnly("The invitation to this role has not been accepted yet");
     TenantUser ivo = user("ivo");
     done(casework.invitationAcceptance().acceptInvitation(ivo, AccountProfile.DEMO, link.secret()));
 

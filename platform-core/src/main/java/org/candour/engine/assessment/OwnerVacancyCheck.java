@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Chair;
 import org.candour.domain.body.SeatResolver;
@@ -49,7 +50,8 @@ public final class OwnerVacancyCheck {
   }
 
   private static List<Holding> inAnyReview(String post, Owner.ResolutionContext seats) {
-    return seats.appointments().all().stream()
+    return Stream.concat(
+            seats.appointments().all().stream(), seats.appointments().reserved().stream())
         .map(Appointment::holding)
         .filter(
             holding ->
@@ -65,8 +67,7 @@ public final class OwnerVacancyCheck {
    */
   public Optional<String> vacancyMessage(String owes) {
     return cache.computeIfAbsent(
-        owes,
-        code -> owner(code).filter(owner -> !isFilled(owner)).map(OwnerVacancyCheck::messageFor));
+        owes, code -> owner(code).filter(owner -> !isFilled(owner)).map(this::messageFor));
   }
 
   /**
@@ -141,9 +142,13 @@ public final class OwnerVacancyCheck {
     };
   }
 
-  private static String messageFor(Owner owner) {
-    if (owner instanceof Owner.HolderOf) {
-      return "This role is vacant";
+  private String messageFor(Owner owner) {
+    if (owner instanceof Owner.HolderOf holder) {
+      List<Holding> wanted = holdings.apply(holder.post());
+      return seats.appointments().reserved().stream()
+              .anyMatch(offered -> offered.isActiveOn(day) && wanted.contains(offered.holding()))
+          ? "The invitation to this role has not been accepted yet"
+          : "This role is vacant";
     }
     if (owner instanceof Owner.OfBody) {
       return "This group has no members";

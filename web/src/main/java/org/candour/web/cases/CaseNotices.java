@@ -62,8 +62,8 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
                             Sentence.capitalise(due.responsiblePartyName())
                                 + missingContact(agency))
                     .orElse(
-                        "No one has been appointed for: "
-                            + Sentence.capitalise(due.responsiblePartyName())))
+                        DeadlineView.responsibleParty(
+                            due, Sentence.capitalise(due.responsiblePartyName()))))
         .distinct()
         .forEach(text -> notices.add(Link.to(text, base + "/steps#nobody")));
     if (view.caller().canManageAccounts() && lacksMembers()) {

@@ -2,13 +2,13 @@ package org.candour.application.common.request;
 
 import jakarta.inject.Inject;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.StoredNames;
 import org.candour.application.common.journal.AppointmentRowMapper;
@@ -109,10 +109,9 @@ public class ReferenceDataCache {
     List<PersonRow> people = withoutInvitees(everyone);
     List<Appointment> held =
         tx.appointments().all(partnership).stream().map(AppointmentRowMapper::appointment).toList();
-    List<Appointment> withReserved = new ArrayList<>(held);
-    if (people.size() < everyone.size()) {
-      withReserved.addAll(reservedAppointments(partnership, tx));
-    }
+    List<Appointment> reserved =
+        people.size() < everyone.size() ? reservedAppointments(partnership, tx) : List.of();
+    List<Appointment> withReserved = Stream.concat(held.stream(), reserved.stream()).toList();
     List<StoredEntry> journal = tx.journals().of(partnership, Ids.ofPartnership(partnership));
     Directory directory = directory(partnership, journal, tx);
     return new ReferenceData(
@@ -120,7 +119,7 @@ public class ReferenceDataCache {
         history.withOrganisations(directory.asAgencies()),
         region(history, now),
         calendar(partnership, region(history, now), tx),
-        new Appointments(Mergers.appointments(history, held)),
+        new Appointments(Mergers.appointments(history, held), reserved),
         names(people),
         people.stream()
             .filter(personRow -> personRow.address().isPresent())

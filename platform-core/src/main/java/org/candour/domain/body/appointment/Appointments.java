@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** A partnership's appointment history, queryable by date. */
 public final class Appointments {
   private final List<Appointment> all;
+  private final List<Appointment> reserved;
 
   // Indexed because every step of every case looks up appointments, and a partnership has hundreds.
   private final Map<PersonId, List<Appointment>> byPerson;
@@ -28,6 +29,16 @@ public final class Appointments {
   private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
 
   public Appointments(List<Appointment> all) {
+    this(all, List.of());
+  }
+
+  /**
+   * Creates the history.
+   *
+   * @param reserved those kept for people who have yet to accept an invitation. They confer nothing
+   */
+  public Appointments(List<Appointment> all, List<Appointment> reserved) {
+    this.reserved = List.copyOf(reserved);
     this.all = List.copyOf(all);
     this.byPerson = all.stream().collect(Collectors.groupingBy(Appointment::person));
     this.byHolding = all.stream().collect(Collectors.groupingBy(Appointment::holding));
@@ -41,6 +52,11 @@ public final class Appointments {
 
   public List<Appointment> all() {
     return all;
+  }
+
+  /** Returns the appointments that wait for an invitation to be accepted. */
+  public List<Appointment> reserved() {
+    return reserved;
   }
 
   /** Returns the person's appointments on a day. */
@@ -116,7 +132,7 @@ public final class Appointments {
     Predicate<Appointment> gone = a -> a.isActiveOn(day) && !a.isActiveAt(moment);
     return left.stream().noneMatch(gone)
         ? this
-        : new Appointments(all.stream().filter(gone.negate()).toList());
+        : new Appointments(all.stream().filter(gone.negate()).toList(), reserved);
   }
 
   /** Returns the instants at which appointments were ended during a day. */
@@ -126,7 +142,7 @@ public final class Appointments {
 
   /** Returns a copy without the given appointment. */
   public Appointments without(Appointment appointment) {
-    return new Appointments(all.stream().filter(a -> !a.equals(appointment)).toList());
+    return new Appointments(all.stream().filter(a -> !a.equals(appointment)).toList(), reserved);
   }
 
   public Stream<Appointment> on(LocalDate day) {
