@@ -56,7 +56,8 @@ class ReferrerInDirectoryTest {
     desk.changePolicy(
         "write: { duty: Report written,",
         "tell: { duty: Referrer notified, tells: the agency that referred,");
-    CaseView view = desk.accept(desk.sent("A fall."));
+    String referral = desk.sent("A fall.");
+    CaseView view = desk.accept(referral);
     desk.advance(Duration.ofSeconds(1)); // so that this referral is the first
     desk.accept(
         done(desk.send(
@@ -89,7 +90,7 @@ class ReferrerInDirectoryTest {
     assertThat(desk.mail())
         .singleElement()
         .asString()
-        .contains(desk.address, "About your referral of ")
+        .contains(desk.address, "About your referral of ", referral)
         .doesNotContain(view.reference(), "Alder");
     desk.casework.notices().recordDelivered(desk.partnership);
     assertThat(

@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.store.admin.SandboxId;
+import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
@@ -21,8 +23,8 @@ import org.candour.engine.people.WorkEmailAddress;
 
 /**
  * Emails a notice to a referrer who did not sign in to refer, at the address in the referral. That
- * address is unverified, so the email does not identify the case. The outbox holds rows for users
- * only, so the row belongs to the sender.
+ * address is unverified, so the email identifies only their own referral, and not the case. The
+ * outbox holds rows for users only, so the row belongs to the sender.
  */
 record ReferrerNoticeNotifier(MailEnqueuer context) {
   /** No review's id has a colon in it. */
@@ -79,14 +81,6 @@ record ReferrerNoticeNotifier(MailEnqueuer context) {
     if (!(due.orElse(null) instanceof Step.Obligation duty)) {
       return Optional.empty();
     }
-    MailItem item =
-        MailItem.of(
-            MailKind.NOTICE,
-            "About your referral of " + LondonTime.format(review.orElseThrow().opened().day()),
-            Sentence.withFullStop(NoticeQueries.topic(review.orElseThrow(), duty)),
-            MailItem.Link.to("How we use your information"),
-            "To find out more, " + sender.contactPhrase() + ".",
-            "If you did not send a referral, you can ignore this email.");
     return duty.recipients().stream()
         .flatMap(
             recipient ->
@@ -103,9 +97,41 @@ record ReferrerNoticeNotifier(MailEnqueuer context) {
                     address,
                     framework.name(),
                     sender,
-                    List.of(item),
+                    List.of(item(review.orElseThrow(), duty, reference(row, address), sender)),
                     List.of(),
                     Optional.empty(),
                     Optional.of("/public/" + context.partnership().value() + "/privacy")));
+  }
+
+  private static MailItem item(
+      ReviewStatus review, Step.Obligation duty, Optional<String> reference, MailSender sender) {
+    return MailItem.of(
+        MailKind.NOTICE,
+        "About your referral of "
+            + LondonTime.format(review.opened().day())
+            + reference.map(known -> " (" + known + ")").orElse(""),
+        Sentence.withFullStop(NoticeQueries.topic(review, duty)),
+        MailItem.Link.to("How we use your information"),
+        "To find out more, " + sender.contactPhrase() + ".",
+        "If you did not send a referral, you can ignore this email.");
+  }
+
+  /** Returns the reference on the receipt that this address had, if they used the public form. */
+  private Optional<String> reference(OutboxRow row, String address) {
+    PublicReferralRepository referrals = context.repository(PublicReferralRepository.class);
+    return referrals.inState(context.partnership(), PublicReferralRow.State.ACCEPTED).stream()
+        .filter(
+            sent ->
+                sent.decided()
+                    .flatMap(PublicReferralRow.Decided::caseId)
+                    .equals(Optional.of(row.subject())))
+        .map(PublicReferralRow::reference)
+        .filter(
+            reference ->
+                referrals
+                    .email(context.partnership(), reference)
+                    .filter(own -> WorkEmailAddress.same(own, address))
+                    .isPresent())
+        .findFirst();
   }
 }

@@ -81,7 +81,7 @@ public record NoticePanel(
         + notice.message()
         + (to.equals(List.of(PersonId.REFERRER)) ? "”." : "”, with the case reference and a link.")
         + (to.contains(PersonId.REFERRER)
-            ? " The referrer’s address has not been checked, so their email gives the date of the referral and does not identify the case."
+            ? " The referrer’s address has not been checked, so their email gives the date of the referral, with its own reference if it has one, and does not identify the case."
             : "");
   }
 
