@@ -13,13 +13,13 @@ final class EverydayWords {
   private static final Set<String> WORDS =
       Set.of(
           """
-      amber an angel april archer art ash august autumn baker ball banks barber barn bath bay
+      amber an angel april archer art ash at august autumn baker ball banks barber barn bath bay
       beach bell berry best bill bird bishop black bond booth bowler box branch bridge bridges
       bright brook brooks brown burden burns bush butcher butler cage camp care carer carers
       carpenter case cash castle chambers chance charity charter chase child church clay close
       cook cope court cross crystal daisy dale dawn day dean dear destiny do drew driver duke
       early east edge faith farmer field fields fisher flood flower flowers ford forest foster
-      fox frank free french friend frost gale gardener gates gay glass gold golden good grace
+      fox frank free french friend from frost gale gardener gates gay glass gold golden good grace
       grant graves gray green grey grove guest guy hall hand hardy harmony hay hazel he head
       heath heather hill hills holder holly home honey honour hood hope house hunt hunter iris
       ivy jack jade job joy judge june just justice key keys king knight lake lamb lane large

@@ -1,6 +1,8 @@
 package org.candour.application.records.subjectaccess;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.document.write.pdf.Passage;
@@ -11,13 +13,13 @@ import org.candour.engine.contacts.ContactFields;
 
 /** One answer or cell, which is sought in free text while any of its topics is left out. */
 record RecordedDetail(List<Topic> topics, Meaning meaning, Value value) {
+  private static final Pattern NOT_WORD = Pattern.compile("[^\\p{L}\\p{M}'’-]+");
+
   static Stream<RecordedDetail> in(List<Topic> topics, Field field, Value value) {
     if (field.id().equals(ContactFields.ADVOCATE) && value.open() instanceof Value.Text advocate) {
-      // One answer holds a name, an organisation and a number, and each can be repeated alone.
-      String names = advocate.text().replaceAll("[,()\\d]+| (at|from|of) ", ";");
       return Stream.of(
           new RecordedDetail(topics, Meaning.UNKNOWN, advocate),
-          new RecordedDetail(topics, Meaning.NAME, new Value.Text(names)));
+          new RecordedDetail(topics, Meaning.NAME, new Value.Text(everyRun(advocate.text()))));
     }
     if (!(value.open() instanceof Value.Rows table)) {
       return Stream.of(new RecordedDetail(topics, QuestionTopics.meaningOf(field), value.open()));
@@ -28,6 +30,25 @@ record RecordedDetail(List<Topic> topics, Meaning meaning, Value value) {
                 table.rows().stream()
                     .flatMap(row -> Stream.ofNullable(row.get(column.id())))
                     .flatMap(cell -> in(topics, column, cell)));
+  }
+
+  /**
+   * One answer holds a name and an organisation, and does not say which words are which. Every run
+   * of two or three words is therefore sought as a name, and so is each word in it.
+   */
+  private static String everyRun(String answer) {
+    List<String> words =
+        NOT_WORD
+            .splitAsStream(answer.replace(Value.Erased.MARKER, " "))
+            .filter(word -> word.chars().anyMatch(Character::isLetter))
+            .toList();
+    List<String> runs = new ArrayList<>(List.of(String.join(" ", words)));
+    for (int length : List.of(2, 3)) {
+      for (int start = 0; start + length <= words.size(); start++) {
+        runs.add(String.join(" ", words.subList(start, start + length)));
+      }
+    }
+    return String.join(";", runs);
   }
 
   /** Returns it without the sentences that remain once a restricted quotation has been removed. */
