@@ -18,7 +18,9 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.records.copies.SentReportProtector;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
@@ -32,9 +34,9 @@ import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.Whereabouts;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.WarnedAddresses;
-import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -46,7 +48,8 @@ import org.candour.engine.validation.KnownEntry;
  * Protects a house in every case that gives it as someone's address, for as long as any of them
  * marks it as unsafe. Erasing that case's address or warning leaves the others protected.
  *
- * <p>A relative may have moved, so their warnings also follow them to other cases.
+ * <p>A person may have moved, so their warnings also follow them to other cases, whether they are a
+ * subject or a relative in each.
  */
 public record UnsafeAddressCarrier(
     PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
@@ -59,14 +62,6 @@ public record UnsafeAddressCarrier(
           FurtherReferralEvent.class,
           CorrectionEvent.class);
 
-  private static final Set<String> FOLLOWED =
-      Set.of(
-          FamilyFields.NAME,
-          FamilyFields.OTHER_NAMES,
-          FamilyFields.BORN,
-          FamilyFields.DO_NOT_CONTACT,
-          ContactFields.SAFETY_WARNING);
-
   /**
    * Follows a change to a case, and returns whether that added entries to it.
    *
@@ -77,32 +72,49 @@ public record UnsafeAddressCarrier(
         .noneMatch(entry -> RELEVANT.stream().anyMatch(kind -> kind.isInstance(entry.event())))) {
       return false;
     }
-    boolean warned = followRelatives(caseId, Journal.of(journal), appended);
+    boolean warned = followPeople(caseId, Journal.of(journal), appended);
     return followHouses(caseId, journal, appended) || warned;
   }
 
-  private boolean followRelatives(String caseId, Journal journal, List<JournalEntry> appended) {
+  private boolean followPeople(String caseId, Journal journal, List<JournalEntry> appended) {
+    List<CaseSubject> known =
+        people(caseId, journal.subList(0, journal.size() - appended.size())).stream()
+            .map(FamilyMember::identity)
+            .toList();
     boolean added = false;
-    for (FamilyMember relative : Family.of(journal, Instant.MAX).nonSubjects()) {
-      CaseSubject person = relative.identity();
-      if (person.born().isEmpty()
-          || answersAbout(relative, appended)
-              .noneMatch(answer -> FOLLOWED.contains(answer.getKey()))) {
+    for (FamilyMember member : people(caseId, journal)) {
+      CaseSubject person = member.identity();
+      if (person.born().isEmpty() || (known.contains(person) && !isWarned(member, appended))) {
         continue;
       }
-      for (CaseRow row : naming(person)) {
+      // Someone without a warning can only gain one, and few cases have any to give.
+      List<CaseRow> cases =
+          isWarned(member, journal)
+              ? records().everyRecord(partnership)
+              : records().withWarnings(partnership);
+      for (CaseRow row : naming(person, cases)) {
         Journal theirs = data.cases().file(row).journal();
-        for (FamilyMember same : Family.of(theirs, Instant.MAX).nonSubjects()) {
+        for (FamilyMember same : people(row.id(), theirs)) {
           if (!row.id().equals(caseId)
               && person.wasBornOnSameDay(same.identity())
               && person.isSamePerson(same.identity())) {
-            carryWarnings(journal, relative, row.id(), same);
-            added |= carryWarnings(theirs, same, caseId, relative);
+            carryWarnings(journal, member, row.id(), same);
+            added |= carryWarnings(theirs, same, caseId, member);
           }
         }
       }
     }
     return added;
+  }
+
+  private List<FamilyMember> people(String caseId, List<JournalEntry> journal) {
+    Facts facts = new CaseJournalIndex(Instant.MAX, data.asCaseFile(caseId, journal)).facts();
+    Framework framework = new ServiceEntries(partnership, tx, data, now).framework();
+    return Family.of(journal, Instant.MAX).withFacts(facts, framework).members();
+  }
+
+  private static boolean isWarned(FamilyMember member, List<JournalEntry> entries) {
+    return answersAbout(member, entries).anyMatch(UnsafeAddressCarrier::isWarning);
   }
 
   /** A warning that has been lifted in a case does not return to it. */
@@ -113,6 +125,10 @@ public record UnsafeAddressCarrier(
     missing.entrySet().removeIf(answer -> !isWarning(answer));
     if (missing.isEmpty()) {
       return false;
+    }
+    if (same.hasDied()) { // they may have no contact details in which to lift a safety warning
+      missing.clear();
+      missing.put(FamilyFields.DO_NOT_CONTACT, new Value.YesNo(true));
     }
     JournalSubject subject = JournalSubject.ofCase(caseId);
     Journal before = data.journal(subject, caseId).entries();
@@ -151,6 +167,7 @@ public record UnsafeAddressCarrier(
     return Journal.of(entries)
         .active()
         .map(KnownEntry::event)
+        .filter(event -> !WarnedAddresses.holdsFacts(event))
         .filter(event -> WarnedAddresses.memberOf(event).equals(Optional.of(member.id())))
         .flatMap(event -> event.answers().entrySet().stream());
   }
@@ -221,32 +238,34 @@ public record UnsafeAddressCarrier(
 
   /** Narrows the search to the cases that name one of these streets, so that few are loaded. */
   private List<CaseRow> mentioning(Stream<String> addresses) {
-    return containing(
+    List<List<String>> streets =
         addresses
             .flatMap(address -> PlacePhrases.ofAddress(address).stream())
             .map(phrase -> phrase.subList(0, 1))
             .distinct()
-            .toList());
+            .toList();
+    return streets.isEmpty() ? List.of() : containing(streets, records().everyRecord(partnership));
   }
 
   /** Another case may leave out their middle names. */
-  private List<CaseRow> naming(CaseSubject person) {
+  private List<CaseRow> naming(CaseSubject person, List<CaseRow> cases) {
     return containing(
         person.identifyingNames().stream()
             .filter(name -> !name.isEmpty())
             .map(name -> List.of(name.get(0), name.get(name.size() - 1)))
-            .toList());
+            .toList(),
+        cases);
   }
 
-  private List<CaseRow> containing(List<List<String>> searches) {
-    if (searches.isEmpty()) {
-      return List.of();
-    }
-    List<CaseRow> all = tx.repository(DisclosureRepository.class).everyRecord(partnership);
-    List<String> ids = all.stream().map(CaseRow::id).toList();
+  private List<CaseRow> containing(List<List<String>> searches, List<CaseRow> cases) {
+    List<String> ids = cases.stream().map(CaseRow::id).toList();
     Set<String> found = new HashSet<>();
     searches.forEach(words -> found.addAll(tx.cases().containingWords(partnership, ids, words)));
-    return all.stream().filter(row -> found.contains(row.id())).toList();
+    return cases.stream().filter(row -> found.contains(row.id())).toList();
+  }
+
+  private DisclosureRepository records() {
+    return tx.repository(DisclosureRepository.class);
   }
 
   private void append(String caseId, List<JournalEvent> events) {

@@ -63,12 +63,7 @@ public final class WarnedAddresses {
    * is then known by its record, which is written with the entry that makes it unsafe.
    */
   static Set<AnswerKey> in(Journal journal) {
-    boolean mayWarn =
-        journal.stream()
-                .flatMap(entry -> WARNINGS.stream().map(entry.event().answers()::get))
-                .anyMatch(value -> value != null && warns(value.open()))
-            || carriedIn(journal).findAny().isPresent();
-    return mayWarn
+    return everWarned(journal) || carriedIn(journal).findAny().isPresent()
         ? journal
             .derive(WarnedAddresses.class, all -> new WarnedAddresses(all, fact -> false))
             .covered
@@ -76,6 +71,22 @@ public final class WarnedAddresses {
             .map(Whereabouts::answer)
             .collect(Collectors.toSet())
         : Set.of();
+  }
+
+  /** Whether a case has recorded a warning for anyone, even if it has been lifted. */
+  public static boolean everWarned(Journal journal) {
+    return journal.stream()
+        .flatMap(entry -> WARNINGS.stream().map(entry.event().answers()::get))
+        .anyMatch(value -> value != null && warns(value.open()));
+  }
+
+  /**
+   * Whether an event answers the policy's questions about a subject, and not the family's details.
+   */
+  public static boolean holdsFacts(JournalEvent event) {
+    return event instanceof ReviewEvent.FactsRecorded
+        || event instanceof FurtherReferralEvent.FactsReferred
+        || event instanceof FamilyEvent.SubjectRecorded;
   }
 
   /** Returns the entries that each protect one address because of a warning in another case. */
@@ -95,11 +106,7 @@ public final class WarnedAddresses {
     List<Detail> warnings = new ArrayList<>();
     for (Detail detail : journal.active().flatMap(WarnedAddresses::details).toList()) {
       String field = detail.answer().field();
-      JournalEvent event = journal.find(detail.answer().place()).orElseThrow().event();
-      boolean fact =
-          event instanceof ReviewEvent.FactsRecorded
-              || event instanceof FurtherReferralEvent.FactsReferred
-              || event instanceof FamilyEvent.SubjectRecorded;
+      boolean fact = holdsFacts(journal.find(detail.answer().place()).orElseThrow().event());
       if (fact ? isAddressFact.test(field) : ADDRESSES.contains(field)) {
         addresses.add(detail);
       } else if (!fact && field.equals(FamilyFields.HOUSEHOLD)) {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.domain.tenancy.PartnershipId;
@@ -21,6 +22,16 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
         "select * from review_case where partnership = ? order by id",
         SqlCaseRepository::row,
         List.of(partnership));
+  }
+
+  @Override
+  public List<CaseRow> withWarnings(PartnershipId partnership) {
+    return sql.query(
+        "select c.* from case_party q force index (case_party_party) straight_join review_case c"
+            + " on c.partnership = q.partnership and c.id = q.case_id"
+            + " where q.partnership = ? and q.party = ? order by q.case_id",
+        SqlCaseRepository::row,
+        List.of(partnership, CaseAccessProjection.WARNED));
   }
 
   @Override

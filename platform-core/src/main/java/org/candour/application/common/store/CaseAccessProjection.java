@@ -25,6 +25,9 @@ public record CaseAccessProjection(
    */
   public static final String READS = "reads:";
 
+  /** The code of a row that marks a case in which someone has had a warning. It admits no one. */
+  public static final String WARNED = "warned:";
+
   public CaseAccessProjection {
     parties = List.copyOf(parties);
     excluded = Set.copyOf(excluded);
@@ -45,12 +48,15 @@ public record CaseAccessProjection(
     return READS + review + ":" + party;
   }
 
-  public static CaseAccessProjection of(Parties parties, AccessRecord record) {
+  public static CaseAccessProjection of(Parties parties, AccessRecord record, boolean warned) {
     Map<PersonId, Instant> waiting = new java.util.HashMap<>();
     record.waiting().forEach((person, request) -> waiting.put(person, request.asked().start()));
     Set<PartyRow> rows = new LinkedHashSet<>();
     parties.all().forEach(party -> rows.add(new PartyRow(party.code(), party.until())));
     rows.add(new PartyRow(READS, Optional.empty()));
+    if (warned) {
+      rows.add(new PartyRow(WARNED, Optional.empty()));
+    }
     parties
         .readers()
         .forEach(

@@ -39,6 +39,7 @@ import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.WarnedAddresses;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.validation.Journal;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -471,6 +472,19 @@ class RedactedCopyTest {
   }
 
   @Test
+  void leaves_out_an_advocate_however_the_answer_is_worded(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings family = family(at);
+    family.execute(
+        new ContactCommand.ChangeContactDetails(
+            MOTHER, Map.of("advocate", text("Ingrid Szabo - based at lantern project/Pat Law"))));
+    at.note("manager", at.reference(), "We met at noon, with iszabo and pat law of lantern.");
+
+    assertThat(request(family, "Dean Hartwell").copy())
+        .contains("We met at noon, with [redacted] and [redacted] of [redacted].");
+  }
+
+  @Test
   void and_agencies_lose_the_new_address_of_a_relative_with_a_warning_elsewhere(TestStore db) {
     SearchScenario at = SearchScenario.on(db);
     Siblings earlier = withResident(at, "Kit Hawthorn", "6 Yarrow Quay");
@@ -498,5 +512,42 @@ class RedactedCopyTest {
         new ContactCommand.ChangeContactDetails(
             "relative-1", Map.of("safety-warning", text(WARNING))));
     assertThat(later).matches(isHidden);
+  }
+
+  @Test
+  void and_agencies_lose_the_address_of_a_subject_with_a_warning_elsewhere(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Function<String, Siblings> aboutEvie =
+        reference -> Siblings.in(at.panel(), Northshire.FIRST, reference);
+    Function<Siblings, List<String>> marked =
+        family ->
+            family.view().family().members().stream()
+                .filter(FamilyMember::doNotContact)
+                .map(FamilyMember::displayName)
+                .toList();
+    Siblings first = aboutEvie.apply(at.reference());
+    Siblings other = withResident(at, "Ash Rowan", "31 Zennor Rise");
+
+    other.execute(
+        new FamilyCommand.ChangeFamilyMember(
+            "relative-1",
+            Families.details("name=Evie Hartwell;born=2023-05-14;do-not-contact=yes")));
+    assertThat(marked.apply(first)).containsExactly("Evie Hartwell");
+
+    first.execute(
+        new FamilyCommand.ChangeFamilyMember(
+            Siblings.OSCAR, Families.details("do-not-contact=yes")));
+    other.execute(
+        new FamilyCommand.AddRelative(Families.details("name=Oscar Hartwell;born=2018-09-03")));
+    Siblings later = aboutEvie.apply(at.refer("Not known", "A burn."));
+    assertThat(List.of(other, later))
+        .extracting(marked)
+        .containsOnly(List.of("Evie Hartwell", "Oscar Hartwell"));
+
+    Map<String, Value> warning = Map.of("safety-warning", text(WARNING));
+    other.execute(new ContactCommand.ChangeContactDetails("relative-1", warning));
+    assertThat(first.view().history().toString()).as("Evie died").doesNotContain("Another case");
+    later.execute(new ContactCommand.ChangeContactDetails(Siblings.OSCAR, warning));
+    assertThat(first.view().history().toString()).contains("Another case has a safety warning");
   }
 }
