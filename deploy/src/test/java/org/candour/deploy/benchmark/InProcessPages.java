@@ -1,5 +1,6 @@
 package org.candour.deploy.benchmark;
 
+import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
 import jakarta.mvc.Models;
 import jakarta.servlet.http.HttpServletRequest;
@@ -10,6 +11,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
@@ -52,7 +54,7 @@ final class InProcessPages {
     beans.put(InstantSource.class, clock);
     beans.put(Config.class, answering(Config.class, Map.of("getOptionalValue", Optional.empty())));
     beans.put(HttpServletRequest.class, answering(HttpServletRequest.class, Map.of()));
-    beans.put(UriInfo.class, answering(UriInfo.class, Map.of()));
+
     beans.put(Models.class, answering(Models.class, Map.of()));
     beans.put(
         SecurityContext.class,
@@ -68,6 +70,11 @@ final class InProcessPages {
   int get(Class<?> controller, String path, Map<String, String> parameters) {
     Map<String, String> all = new HashMap<>(parameters);
     all.put("partnership", user.partnership().value());
+    beans.put(
+        UriInfo.class,
+        answering(
+            UriInfo.class,
+            Map.of("getPathParameters", new MultivaluedHashMap<String, String>(all))));
     Method method =
         Stream.of(controller.getMethods())
             .filter(candidate -> candidate.isAnnotationPresent(GET.class))
@@ -142,6 +149,12 @@ final class InProcessPages {
             || field.isAnnotationPresent(QueryParam.class)) {
           field.setAccessible(true);
           field.set(created, argument(field, field.getType(), parameters));
+        }
+      }
+      for (Method method : level.getDeclaredMethods()) {
+        if (method.isAnnotationPresent(PostConstruct.class)) {
+          method.setAccessible(true);
+          method.invoke(created);
         }
       }
     }

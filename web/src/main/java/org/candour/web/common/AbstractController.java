@@ -1,11 +1,10 @@
 package org.candour.web.common;
 
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.NotFoundException;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.SecurityContext;
@@ -13,7 +12,9 @@ import jakarta.ws.rs.core.UriInfo;
 import java.security.Principal;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.TenantUser;
@@ -34,32 +35,12 @@ import org.candour.domain.tenancy.PersonId;
 public abstract class AbstractController {
 
   // The ids in the URL. Each is empty if the path has no such parameter.
-  @PathParam("partnership")
-  @DefaultValue("")
   protected String partnership = "";
-
-  @PathParam("reference")
-  @DefaultValue("")
   protected String reference = "";
-
-  @PathParam("review")
-  @DefaultValue("")
   protected String review = "";
-
-  @PathParam("step")
-  @DefaultValue("")
   protected String step = "";
-
-  @PathParam("agency")
-  @DefaultValue("")
   protected String agency = "";
-
-  @PathParam("body")
-  @DefaultValue("")
   protected String body = "";
-
-  @PathParam("meeting")
-  @DefaultValue("")
   protected String meeting = "";
 
   @Context
@@ -78,6 +59,20 @@ public abstract class AbstractController {
   @Inject protected CaseService caseService;
   @Inject protected MeetingService meetingService;
   @Inject private InstantSource serviceClock;
+
+  /** Not {@code @PathParam}: Jersey would look up a converter for each field on every request. */
+  @PostConstruct
+  void readPath() {
+    MultivaluedMap<String, String> path = address.getPathParameters();
+    UnaryOperator<String> id = name -> Objects.requireNonNullElse(path.getFirst(name), "");
+    partnership = id.apply("partnership");
+    reference = id.apply("reference");
+    review = id.apply("review");
+    step = id.apply("step");
+    agency = id.apply("agency");
+    body = id.apply("body");
+    meeting = id.apply("meeting");
+  }
 
   /** Returns the signed-in user in the partnership. */
   protected TenantUser user() {
