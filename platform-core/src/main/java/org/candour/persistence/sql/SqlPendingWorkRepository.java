@@ -47,7 +47,10 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
   @Override
   public List<PartnershipId> withWebhooksDue(Instant now) {
     return partnershipsWhere(
-        inOutbox("outbox_state", "w.state = 'waiting' and w.callback <> '' and w.next_at <= ?"),
+        inOutbox(
+            "outbox_state",
+            // The index skips the emails that have yet to be assembled, which have no mail id.
+            "w.state = 'waiting' and w.mail > '' and w.callback <> '' and w.next_at <= ?"),
         timestamps(now));
   }
 
