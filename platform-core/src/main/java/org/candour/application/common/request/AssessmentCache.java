@@ -26,8 +26,8 @@ public final class AssessmentCache {
   /** A minute less than the five that the manual promises, to allow for a slow request. */
   static final Duration LIFETIME = Duration.ofMinutes(4);
 
-  /** Room for the cases that people are working on. Lists do not use the cache. */
-  private static final long MAX_BYTES = 24L << 20;
+  /** For the cases that people are working on or being emailed about. Lists do not use it. */
+  private static final int MIN_MEGABYTES = 24;
 
   private final StatsCounter counter = new ConcurrentStatsCounter();
   private final BoundedCache<AssessedCase> cases;
@@ -42,7 +42,7 @@ public final class AssessmentCache {
   public record Statistics(long hits, long misses, long evictions, long usedBytes, long maxBytes) {}
 
   AssessmentCache() {
-    this(MAX_BYTES, LIFETIME);
+    this(BoundedCache.shareOfHeap(MIN_MEGABYTES), LIFETIME);
   }
 
   AssessmentCache(long maxBytes, Duration lifetime) {
