@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
@@ -29,6 +30,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.AccessManagementRights;
+import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.validation.Authority;
 
@@ -53,6 +55,14 @@ public record CaseViewBuilder(RequestContext request) {
     PersonId person = request.person();
     VisibleCase visible = Engine.visibleTo(caseFile, whole, current, person);
     Assessment assessment = visible.assessment();
+    List<Task> tasks =
+        request
+            .data()
+            .cases()
+            .alreadyDerived(id, journal)
+            .filter(derived -> derived.assessment().times().equals(whole.times()))
+            .orElseGet(() -> new DerivedCase(caseFile, whole))
+            .tasks();
     CaseView.Restrictions restrictions =
         new CaseView.Restrictions(
             visible.hiddenSteps(),
@@ -66,7 +76,7 @@ public record CaseViewBuilder(RequestContext request) {
             new LazyList<>(() -> List.copyOf(Engine.reportOnlyTasks(caseFile, assessment, person))),
             personalStatements(visible.journal()),
             accessManagement(caseFile, current),
-            new LazyList<>(() -> VisibleTask.in(caseFile, whole, visible, person)),
+            new LazyList<>(() -> VisibleTask.among(tasks, caseFile, whole, visible, person)),
             new LazyList<>(() -> VisibleChallenge.in(caseFile, whole, visible.journal(), person)));
     return new CaseView(
         request.caller(),

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,9 +72,10 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
             .allMatch(Parties.familyLead(person)::equals);
   }
 
-  /** Whether they can open the case and act in it for an agency that they work for. */
-  public boolean admitsForAgency(PersonId person) {
-    return of(person).open() && !onlyLeadsContact(person);
+  /** Tests who can open the case and act in it for an agency that they work for. */
+  public Predicate<PersonId> admittedForAgency() {
+    Function<PersonId, AccessDecision> access = decisions();
+    return person -> access.apply(person).open() && !onlyLeadsContact(person);
   }
 
   AccessProfile profile(PersonId person) {

@@ -187,10 +187,8 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
     Set<PersonId> standIns = new AgencyStandIns(authority).contacts(agency);
     return standIns.isEmpty()
         ? peopleMatching(
-            person ->
-                authority.represents(person, agency)
-                    && !authority.isBusinessUnit(person)
-                    && new AccessRules(caseFile, whole).admitsForAgency(person))
+                person -> authority.represents(person, agency) && !authority.isBusinessUnit(person))
+            .filter(new AccessRules(caseFile, whole).admittedForAgency())
         : standIns.stream();
   }
 

@@ -24,11 +24,16 @@ public record VisibleTask(Task task, boolean own) {
    */
   public static List<VisibleTask> in(
       CaseFile caseFile, Assessment whole, VisibleCase visible, PersonId reader) {
+    return among(new CaseTasks(caseFile, whole).all(), caseFile, whole, visible, reader);
+  }
+
+  /** The same, given all the case's tasks. */
+  public static List<VisibleTask> among(
+      List<Task> all, CaseFile caseFile, Assessment whole, VisibleCase visible, PersonId reader) {
     if (!visible.toDeclare().isEmpty()) {
       return List.of();
     }
     CaseTasks tasks = new CaseTasks(caseFile, whole);
-    List<Task> all = tasks.all();
     // A task that follows a hidden step would reveal its outcome.
     List<Task> known =
         visible.hiddenSteps().isEmpty() ? all : new CaseTasks(caseFile, visible.assessment()).all();

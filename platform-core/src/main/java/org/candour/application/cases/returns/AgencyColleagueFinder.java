@@ -15,7 +15,7 @@ record AgencyColleagueFinder(RequestContext request, RequestContext.OpenedCase o
         .map(PersonId::new)
         .filter(person -> !person.equals(request.person()))
         .filter(person -> authority.represents(person, agency) && !authority.isBusinessUnit(person))
-        .filter(new AccessRules(opened.caseFile(), opened.assessment())::admitsForAgency)
+        .filter(new AccessRules(opened.caseFile(), opened.assessment()).admittedForAgency())
         .sorted(Comparator.comparing(PersonId::value))
         .toList();
   }

@@ -41,7 +41,8 @@ public final class LoadedCase {
     return shared.inputs().values();
   }
 
-  AccessDecision accessOf(PersonId person) {
+  /** Decides a person's access, once for as long as the assessment holds. */
+  public AccessDecision accessOf(PersonId person) {
     return shared.forReader(
         person,
         AccessDecision.class,

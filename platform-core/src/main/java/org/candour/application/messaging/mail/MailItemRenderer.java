@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.notes.PrivateNote;
 import org.candour.application.common.request.LoadedCase;
-import org.candour.engine.Engine;
 
 /**
  * Words an outbox row from the state of the case at send time. There is nothing to send if the task
@@ -128,9 +127,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
 
   private static Optional<MailItem> inCase(Notification notification, Notification.Mail mail) {
     LoadedCase loaded = mail.loaded();
-    if (notification.needs() == CASE
-        && !Engine.checkAccess(loaded.caseFile(), loaded.assessment(), mail.row().person())
-            .open()) {
+    if (notification.needs() == CASE && !loaded.accessOf(mail.row().person()).open()) {
       return Optional.empty();
     }
     boolean matter = loaded.assessment().matter().isPresent();

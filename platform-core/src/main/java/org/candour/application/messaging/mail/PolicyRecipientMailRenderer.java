@@ -38,7 +38,7 @@ record PolicyRecipientMailRenderer(
   }
 
   private boolean hasAccess() {
-    return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), row.person()).open();
+    return loaded.accessOf(row.person()).open();
   }
 
   private boolean mustDeclare() {
@@ -126,7 +126,7 @@ record PolicyRecipientMailRenderer(
             .toList();
     CaseTasks tasks = new CaseTasks(caseFile, loaded.assessment());
     boolean hasTasks =
-        tasks.all().stream()
+        loaded.derived().tasks().stream()
             .anyMatch(task -> task.isCurrent(now) && tasks.isFor(task, row.person()));
     return item(
         "Decision made: " + review.type().name(),

@@ -166,7 +166,7 @@ public final class ReturnNotifier {
     return MailEnqueuer.of(context.request()).reachablePeople().stream()
         .filter(person -> authority.partnershipWidePost(person).isEmpty())
         .filter(person -> asked.stream().anyMatch(agency -> authority.represents(person, agency)))
-        .filter(access::admitsForAgency);
+        .filter(access.admittedForAgency());
   }
 
   private static boolean replacesIdentity(

@@ -37,7 +37,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
   /** Words a step that is still the task of the recipient, or of a colleague whom they cover. */
   Optional<MailItem> stepTask(OutboxRow row, CaseRow caseRow, LoadedCase loaded) {
     CaseTasks tasks = new CaseTasks(loaded.caseFile(), loaded.assessment());
-    return find(tasks, row.about())
+    return find(loaded, row.about())
         .flatMap(
             task ->
                 forRecipient(
@@ -101,8 +101,8 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
     return Optional.of(isOwner.test(row.person()) ? worded : worded.withOpening(COVER));
   }
 
-  private Optional<Task> find(CaseTasks tasks, String code) {
-    return tasks.all().stream()
+  private Optional<Task> find(LoadedCase loaded, String code) {
+    return loaded.derived().tasks().stream()
         .filter(
             task -> task.code().equals(code) && AssignmentNotifier.isEmailed(task, context.now()))
         .findFirst();
@@ -115,7 +115,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
         .flatMap(
             caseRow -> {
               LoadedCase loaded = context.load(caseRow);
-              return find(new CaseTasks(loaded.caseFile(), loaded.assessment()), code)
+              return find(loaded, code)
                   .map(
                       task ->
                           task(
