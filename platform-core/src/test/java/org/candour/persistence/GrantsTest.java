@@ -97,7 +97,7 @@ class GrantsTest {
           PendingWorkRepository pending = tx.repository(PendingWorkRepository.class);
           pending.calendarRevisions();
           pending.activity();
-          pending.withEmailsDue(TestStore.NOW, TestStore.NOW);
+          pending.withEmailsDue(TestStore.NOW, TestStore.NOW, TestStore.NOW);
           pending.withExpiredReferralDrafts(TestStore.NOW);
           pending.withWebhooksDue(TestStore.NOW);
           pending.withFilesToMaintain(List.of(fresh));

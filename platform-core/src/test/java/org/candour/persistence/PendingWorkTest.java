@@ -54,7 +54,7 @@ class PendingWorkTest {
     Map<String, Function<PendingWorkRepository, List<PartnershipId>>> questions = new HashMap<>();
     Stream.of(Work.values())
         .forEach(work -> questions.put(work.name(), all -> all.partnershipsWith(work)));
-    questions.put("EMAILS", all -> all.withEmailsDue(TestStore.NOW, Instant.EPOCH));
+    questions.put("EMAILS", all -> all.withEmailsDue(TestStore.NOW, TestStore.NOW, Instant.EPOCH));
     questions.put("WEBHOOKS", all -> all.withWebhooksDue(TestStore.NOW));
     questions.put("FILES", all -> all.withFilesToMaintain(List.of(db.here())));
     return questions.keySet().stream().filter(work -> lists(db, questions.get(work))).toList();
@@ -89,7 +89,17 @@ class PendingWorkTest {
     outbox(db, outbox -> outbox.put(db.here(), List.of(email)));
 
     assertThat(pending(db)).isEmpty();
-    assertThat(lists(db, all -> all.withEmailsDue(LATER, LATER))).isTrue();
+    assertThat(lists(db, all -> all.withEmailsDue(LATER, LATER, LATER))).isTrue();
+  }
+
+  @Test
+  void an_email_is_not_work_while_it_waits_for_others_to_join_it(TestStore db) {
+    OutboxRow email = message(db, "yours");
+    outbox(db, outbox -> outbox.put(db.here(), List.of(email)));
+    Instant before = TestStore.NOW.minusSeconds(1);
+
+    assertThat(lists(db, all -> all.withEmailsDue(LATER, before, Instant.EPOCH))).isFalse();
+    assertThat(lists(db, all -> all.withEmailsDue(LATER, LATER, Instant.EPOCH))).isTrue();
   }
 
   @Test
@@ -122,7 +132,7 @@ class PendingWorkTest {
           Sql sql = ((JpaTx) tx).sql();
           long before = DueDatesTest.handlerReads(sql);
           PendingWorkRepository work = tx.repository(PendingWorkRepository.class);
-          assertThat(work.withEmailsDue(LATER, LATER)).doesNotContain(db.here());
+          assertThat(work.withEmailsDue(LATER, LATER, LATER)).doesNotContain(db.here());
           assertThat(work.withWebhooksDue(LATER)).doesNotContain(db.here());
           assertThat(work.partnershipsWith(Work.NOTICES)).doesNotContain(db.here());
           return DueDatesTest.handlerReads(sql) - before;
@@ -138,7 +148,7 @@ class PendingWorkTest {
     outbox(db, outbox -> outbox.put(db.here(), List.of(email, webhook)));
 
     assertThat(pending(db)).isEmpty();
-    assertThat(lists(db, all -> all.withEmailsDue(LATER, Instant.EPOCH))).isTrue();
+    assertThat(lists(db, all -> all.withEmailsDue(LATER, LATER, Instant.EPOCH))).isTrue();
     assertThat(lists(db, all -> all.withWebhooksDue(LATER))).isTrue();
   }
 

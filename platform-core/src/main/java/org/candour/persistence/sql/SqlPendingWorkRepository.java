@@ -32,16 +32,16 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
   }
 
   @Override
-  public List<PartnershipId> withEmailsDue(Instant now, Instant digest) {
+  public List<PartnershipId> withEmailsDue(Instant now, Instant quiet, Instant digest) {
     return partnershipsWhere(
         inOutbox(
                 "outbox_state",
                 "w.state = 'waiting' and w.callback = '' and if(w.mail <> '', w.next_at <= ?,"
-                    + " w.put_at <= ? or not (select r.daily from person r"
+                    + " w.put_at <= ? or w.put_at <= ? and not (select r.daily from person r"
                     + " where r.partnership = w.partnership and r.person = w.person))")
             + " and not coalesce((select c.closed from closing c"
             + " where c.partnership = p.partnership order by c.number desc limit 1), false)",
-        timestamps(now, digest));
+        timestamps(now, digest, quiet));
   }
 
   @Override

@@ -26,9 +26,10 @@ public interface PendingWorkRepository {
   /**
    * Returns the open partnerships that may have an email to send now.
    *
+   * @param quiet the latest time at which a notification can have been queued and not be held back
    * @param digest the latest time at which daily digests became due
    */
-  List<PartnershipId> withEmailsDue(Instant now, Instant digest);
+  List<PartnershipId> withEmailsDue(Instant now, Instant quiet, Instant digest);
 
   /** Returns the partnerships that may have a webhook message to deliver now. */
   List<PartnershipId> withWebhooksDue(Instant now);

@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.PersonRow;
 import org.candour.domain.framework.Framework;
 
@@ -36,7 +38,14 @@ record MailComposer(MailEnqueuer context) {
       end(rows, OutboxRow.State.FAILED, MailFailure.AWAY.code());
       return Optional.empty();
     }
-    MailSender sender = new MailSenderResolver(context, framework).resolve(rows);
+    Map<String, CaseRow> cases =
+        context
+            .tx()
+            .cases()
+            .byIds(context.partnership(), rows.stream().map(OutboxRow::subject).distinct().toList())
+            .stream()
+            .collect(Collectors.toMap(CaseRow::id, row -> row));
+    MailSender sender = new MailSenderResolver(context, framework).resolve(rows, cases);
     if (isForNonUser(first)) {
       Optional<RenderedMail> copy = toNonUser(first, framework, sender);
       if (copy.isEmpty()) {
@@ -61,7 +70,7 @@ record MailComposer(MailEnqueuer context) {
                         link ->
                             new InvitationMailRenderer(context, framework, sender)
                                 .render(first, link)))
-            .orElseGet(() -> items(rows, sender));
+            .orElseGet(() -> items(rows, new MailItemRenderer(context, sender, cases)));
     if (items.isEmpty()) {
       if (joinLink.isPresent()) {
         end(rows, OutboxRow.State.DROPPED, "");
@@ -147,8 +156,7 @@ record MailComposer(MailEnqueuer context) {
    * Returns each matter once, the soonest due first. A new request is worded as one even if a
    * reminder of it is already waiting, because the recipient has not yet been asked.
    */
-  private List<MailItem> items(List<OutboxRow> rows, MailSender sender) {
-    MailItemRenderer renderer = new MailItemRenderer(context, sender);
+  private List<MailItem> items(List<OutboxRow> rows, MailItemRenderer renderer) {
     Map<String, OutboxRow> byMatter = new HashMap<>();
     for (OutboxRow row : rows) {
       if (!isExpired(row) && !STANDALONE_KINDS.contains(MailKind.of(row.kind()))) {

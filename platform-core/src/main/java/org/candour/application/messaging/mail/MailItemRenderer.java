@@ -7,15 +7,19 @@ import static org.candour.application.messaging.mail.Notification.about;
 import static org.candour.application.messaging.mail.Notification.ofKind;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.notes.PrivateNote;
 import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.store.CaseRow;
 
 /**
  * Words an outbox row from the state of the case at send time. There is nothing to send if the task
  * is done or reassigned, or the recipient has lost access.
+ *
+ * @param cases those that the email's rows are about, by id
  */
-record MailItemRenderer(MailEnqueuer context, MailSender sender) {
+record MailItemRenderer(MailEnqueuer context, MailSender sender, Map<String, CaseRow> cases) {
 
   /** The first that handles a row words it. A row that none handles is a task on a step. */
   private static final List<Notification> NOTIFICATIONS =
@@ -116,8 +120,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
           .render()
           .apply(new Notification.Mail(context, sender, row, Optional.empty()));
     }
-    return context
-        .caseById(row.subject())
+    return Optional.ofNullable(cases.get(row.subject()))
         .flatMap(
             caseRow ->
                 inCase(

@@ -55,7 +55,10 @@ public class MailOutbox {
     OutboxRepository.Ready ready = ready(Clocks.now(clock));
     return sending()
         .acquirePartnerships(
-            pending -> pending.withEmailsDue(ready.now(), ready.daily()), LEASE, holder, length);
+            pending -> pending.withEmailsDue(ready.now(), ready.quiet(), ready.daily()),
+            LEASE,
+            holder,
+            length);
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.request.CapacityFormatter;
@@ -27,7 +28,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
    * Prefers the member who last worked on what the email is about, then one with a telephone
    * number. The recipient, and a member with a conflict of interest in the case, never sign.
    */
-  MailSender resolve(List<OutboxRow> rows) {
+  MailSender resolve(List<OutboxRow> rows, Map<String, CaseRow> cases) {
     PartnershipData data = context.data();
     Set<PersonId> members = new HashSet<>(data.authorityAt(context.now()).businessUnitMembers());
     if (!MailComposer.isForNonUser(rows.get(0))) {
@@ -36,9 +37,9 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     members.removeIf(InvitedPerson::isProvisional);
     List<JournalEntry> entries = new ArrayList<>();
     for (OutboxRow row : rows) {
-      Optional<CaseRow> caseRow = context.caseById(row.subject());
-      if (caseRow.isPresent()) {
-        CaseFile caseFile = data.cases().file(caseRow.get());
+      CaseRow caseRow = cases.get(row.subject());
+      if (caseRow != null) {
+        CaseFile caseFile = data.cases().file(caseRow);
         members.removeAll(Engine.access(caseFile).excluded().keySet());
         entries.addAll(caseFile.journal());
       } else if (MailKind.of(row.kind()) == MailKind.INVITED) {
