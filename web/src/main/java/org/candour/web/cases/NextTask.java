@@ -26,12 +26,16 @@ public class NextTask {
    * next task instead, or on the case if they have none. A warning stays where it can be put right.
    */
   public Response after(TenantUser user, String reference, Supplier<Response> form) {
-    return after(user, () -> homeService.forRedirect(user, reference), form);
+    return after(user, Optional.empty(), () -> homeService.forRedirect(user, reference), form);
   }
 
+  /** The same, which starts from the user's tasks if the request has just read them. */
   static Response after(
-      TenantUser user, Supplier<Optional<CaseTaskList>> tasks, Supplier<Response> form) {
-    List<Row> before = tasks.get().map(CaseTaskList::rows).orElse(List.of());
+      TenantUser user,
+      Optional<CaseTaskList> known,
+      Supplier<Optional<CaseTaskList>> tasks,
+      Supplier<Response> form) {
+    List<Row> before = known.or(tasks).map(CaseTaskList::rows).orElse(List.of());
     Response response = form.get();
     Optional<FlashMessage> confirmation =
         Optional.ofNullable(response.getLocation())

@@ -26,6 +26,7 @@ class NextTaskTest {
   private URI leaving(Optional<CaseTaskList> left, FlashMessage message) {
     return NextTask.after(
             fixture.caller().user(),
+            Optional.empty(),
             () -> tasks,
             () -> {
               tasks = left;
