@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.FamilyEvent;
@@ -19,6 +21,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
@@ -102,6 +105,9 @@ public final class CaseJournalIndex {
 
   private void read(KnownEntry known) {
     JournalEvent event = known.event();
+    Map<String, Value> overturned = overturnedBy(event);
+    addFacts(overturned, known);
+    overturned.keySet().forEach(fact -> facts.remove(fact, new Value.NotKnown()));
     addFacts(Family.aliasesIn(event, frameworks.meanings()), known);
     if (event instanceof FamilyEvent.SubjectRecorded subject) {
       subjectSequences.putIfAbsent(subject.member(), known.sequence());
@@ -153,8 +159,49 @@ public final class CaseJournalIndex {
       return;
     }
     facts.putAll(newFacts);
-    factsByEntry.put(known.sequence(), newFacts);
+    factsByEntry.computeIfAbsent(known.sequence(), sequence -> new HashMap<>()).putAll(newFacts);
     newFacts.keySet().forEach(fact -> factSequences.put(fact, known.sequence()));
+  }
+
+  /**
+   * Returns the findings that a decision takes away by replacing the one that made them, each with
+   * the value that it has without that decision.
+   */
+  public Map<String, Value> overturnedBy(JournalEvent event) {
+    Map<String, Value> restored = new HashMap<>();
+    if (ReviewJournalIndex.outcomeOf(event).isEmpty()) {
+      return restored;
+    }
+    ReviewStepKey key = ReviewStepKey.from(event).orElseThrow();
+    Optional<ReviewJournalIndex> review = review(key.review());
+    List<Long> replaced =
+        review.stream()
+            .flatMap(found -> found.of(key.step()).stream())
+            .map(KnownEntry::sequence)
+            .toList();
+    review.filter(found -> !replaced.isEmpty()).stream()
+        .flatMap(this::findings)
+        .filter(fact -> replaced.contains(sequenceOf(fact)) && !event.answers().containsKey(fact))
+        .forEach(fact -> restored.put(fact, new Value.NotKnown()));
+    factsByEntry.forEach(
+        (sequence, given) -> {
+          if (!restored.isEmpty() && !replaced.contains(sequence)) {
+            given.forEach(restored::replace);
+          }
+        });
+    return restored;
+  }
+
+  /**
+   * Returns the facts that are a decision's own judgement. What happened to the subject stays true
+   * whoever recorded it, and a matter's decisions follow each other without being overturned.
+   */
+  private Stream<String> findings(ReviewJournalIndex review) {
+    return frameworks.version(review.version()).stream()
+        .filter(version -> version.pathway(review.type()).filter(ReviewType::isMatter).isEmpty())
+        .flatMap(version -> version.facts().values().stream())
+        .filter(fact -> !fact.meaning().needsFact() && !fact.factRules().staysYes())
+        .map(Field::id);
   }
 
   public Facts facts() {

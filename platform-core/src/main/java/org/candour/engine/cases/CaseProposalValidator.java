@@ -16,6 +16,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.casemigration.PreMigrationView;
 import org.candour.engine.documents.DocumentBinder;
@@ -59,7 +60,8 @@ public record CaseProposalValidator(
       JournalEvent answering =
           event instanceof DecisionEvent.Agreed agreed ? agreed.agreedEvent().orElse(event) : event;
       Map<String, Value> answered = FactsAnswered.in(answering, framework.get());
-      Assessment withKnownFacts = assessment.withFacts(answered);
+      Assessment withKnownFacts =
+          assessment.withFacts(overturnedBy(answering, assessment, then)).withFacts(answered);
       CaseContext context =
           new CaseContext(
               then,
@@ -86,6 +88,14 @@ public record CaseProposalValidator(
       current = current.plus(entry);
     }
     return Ruling.of(entries, refused);
+  }
+
+  /** A decision is not judged on the findings of the one that it replaces. */
+  private static Map<String, Value> overturnedBy(
+      JournalEvent event, Assessment assessment, CaseFile then) {
+    return ReviewJournalIndex.outcomeOf(event).isEmpty()
+        ? Map.of()
+        : new CaseJournalIndex(assessment.knownAt(), then).overturnedBy(event);
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.tasks.CaseTasks;
@@ -44,6 +45,32 @@ class MiltonKeynesChildTest {
     path.by("mk-together-team").does(path.done("outcome-to-review-group"), path.done("log-copied"));
     assertThat(currentTasks())
         .contains("Notify the Communications and Legal teams, and 1 other notice");
+  }
+
+  @Test
+  void a_decision_that_is_made_again_takes_the_first_ones_findings_away() {
+    CaseDriver c = MiltonKeynesChildFixture.decided();
+    c.does(new ReviewEvent.FactsRecorded(Map.of("panel-suggested", CaseDriver.no())));
+    c.by("safeguarding-scrutineer")
+        .does(c.answers("scrutineer", "challenges", Map.of("challenge", CaseDriver.text("Why?"))));
+    MiltonKeynesChildFixture.answerChallenge(c);
+    assertThat(c.facts().values()).containsKey("improvements");
+
+    c.does(
+        c.decides(
+            "lcrp",
+            MiltonKeynesChildFixture.panel(c),
+            "recommendation",
+            "nfa",
+            Map.of("reasons", CaseDriver.text("No criterion is met.")),
+            MiltonKeynesChildFixture.ayes()));
+
+    assertThat(c.facts().values())
+        .doesNotContainKeys("improvements", "recurrent-themes", "agencies-together")
+        .containsEntry("panel-suggested", CaseDriver.no());
+    assertThat(c.journal().get(c.journal().size() - 1).verdict().criteria().get("MK-E-02").answer())
+        .as("the criteria as they are stored with the second decision")
+        .hasToString("NOT_KNOWN");
   }
 
   private List<String> currentTasks() {
