@@ -5,19 +5,25 @@ import static org.candour.config.builder.PathwayStepForm.WHO;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.candour.config.builder.BuilderForm.Effect;
 import org.candour.config.form.FormField;
 import org.candour.config.form.OptionRestriction;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.SectionNames;
 import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.rule.Sentence;
 
 /** What a decision or an approval needs. */
 final class DecisionInputs extends TypeInputs {
   private static final String COUNTED = "counted";
   private static final String ON = "on";
+  private static final String COVERS = "covers";
+  private static final String EVERY = "every";
+  private static final String ONLY = "only";
   private static final String SILENCE = "silence";
   private static final String GO_AHEAD = "go-ahead";
 
@@ -33,10 +39,30 @@ final class DecisionInputs extends TypeInputs {
         && place.order.steps().descendants().noneMatch(option -> option.has("counts as"));
   }
 
+  private String decision() {
+    return isNew() ? place.earlierDecisions().stream().findFirst().orElse("") : step.text(ON);
+  }
+
+  /** Names the outcomes that lead to an approval's place; empty if it is under none of them. */
+  private List<String> outcomesHere() {
+    if (type != StepType.APPROVAL) {
+      return List.of();
+    }
+    PolicyNode options = place.order.steps().get(decision()).get("options");
+    Set<String> here =
+        isNew() ? place.outcomesOf(decision()) : place.order.outcomesBefore(step.key(), decision());
+    return options.keys().stream()
+        .filter(here::contains)
+        .map(id -> "“" + SectionNames.nameOf(options, id) + "”")
+        .toList();
+  }
+
   @Override
   void fill(FormValues values) {
-    values.put(
-        ON, isNew() ? place.earlierDecisions().stream().findFirst().orElse("") : step.text(ON));
+    values.put(ON, decision());
+    if (!outcomesHere().isEmpty()) {
+      values.put(COVERS, isNew() ? EVERY : ONLY);
+    }
     values.put(SILENCE, step.findText("silence means").orElse("waits"));
     values.tick(COUNTED, canBeCounted());
     if (isNew()) {
@@ -62,8 +88,18 @@ final class DecisionInputs extends TypeInputs {
             .filter(other -> earlier.contains(other.value()))
             .filter(other -> place.order.steps().get(other.value()).has("decision"))
             .toList();
-    return List.of(
-        FormField.select(ON, "Which decision?", decisions),
+    List<FormField> inputs = new ArrayList<>();
+    inputs.add(FormField.select(ON, "Which decision?", decisions));
+    if (!outcomesHere().isEmpty()) {
+      inputs.add(
+          FormField.select(
+                  COVERS,
+                  "Which outcomes need this approval?",
+                  PolicyFormOption.listOf(
+                      EVERY, "Every outcome", ONLY, "Only " + Sentence.and(outcomesHere())))
+              .withHint("An approval of every outcome comes straight after the decision."));
+    }
+    inputs.add(
         FormField.select(
             SILENCE,
             "What happens if there is no response by the deadline?",
@@ -76,6 +112,7 @@ final class DecisionInputs extends TypeInputs {
                 "The decision is sent back",
                 PanelForm.NOT_SET,
                 "Not set")));
+    return inputs;
   }
 
   @Override
@@ -101,6 +138,10 @@ final class DecisionInputs extends TypeInputs {
     PolicyNode changed = document.open(path);
     if (type == StepType.APPROVAL) {
       applyApproval(entries, changed);
+      if (entries.is(COVERS, EVERY)
+          || (isNew() && entries.changed(ON) && !entries.is(COVERS, ONLY))) {
+        document.order(path.parent()).followEveryOutcome(path.key(), changed.text(ON));
+      }
     } else if (isNew() && canBeCounted() && entries.ticked(COUNTED)) {
       PolicyNode options = changed.open("options");
       options.open(GO_AHEAD).set("name", "Hold a review").set("counts as", "learning-review");

@@ -2,6 +2,7 @@ package org.candour.config.builder;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
@@ -234,6 +235,10 @@ public final class PathwayStepForm extends BuilderForm {
     String stepId = id.isEmpty() ? document.add(place.stepsPath, name, PolicyNode.empty()) : id;
     PolicyPath path = place.stepsPath.child(stepId);
     PolicyNode changed = document.open(path);
+    Optional<StepRelinker> aroundApproval =
+        type == StepType.APPROVAL && !id.isEmpty()
+            ? Optional.of(new StepRelinker(document.open(place.stepsPath)))
+            : Optional.empty();
     if (id.isEmpty() || entries.changed(NAME)) {
       StepOrder.setName(changed, type.key(), name);
     }
@@ -252,6 +257,9 @@ public final class PathwayStepForm extends BuilderForm {
     if (id.isEmpty()) {
       relink(entries, document, stepId);
     }
+    aroundApproval
+        .filter(relinker -> relinker.hasChangedBranch(id))
+        .ifPresent(relinker -> keepOthersInPlace(entries, relinker));
     deadline.apply(entries, document, changed);
     reminders.apply(entries, document, changed);
     if (!order.isInCycle(stepId) && document.order(place.stepsPath).isInCycle(stepId)) {
@@ -349,6 +357,18 @@ public final class PathwayStepForm extends BuilderForm {
             : order.followsClosure(entries.all(AFTER)) || laterStays;
     if (stays) {
       own.set("even when closed", "yes");
+    }
+  }
+
+  private void keepOthersInPlace(Entries entries, StepRelinker relinker) {
+    relinker.keepOthersInPlace(id);
+    for (PolicyFormOption other : order.stepsExcept(id)) {
+      if (relinker.hasChangedBranch(other.value())) {
+        entries.reject(
+            AFTER,
+            order.quoted(other.value())
+                + " would then follow different outcomes. Change the order of that step first");
+      }
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyFormOption;
@@ -98,6 +99,23 @@ record StepOrder(PolicyNode steps) {
         outcomes.forEach(outcome -> links.add(earlier + "=" + outcome));
         setLinks(steps.get(id), key, links);
       }
+    }
+  }
+
+  /** Returns the outcomes of an earlier step that a step needs; empty if any will do. */
+  Set<String> outcomesBefore(String id, String earlier) {
+    return branchesOf(id).getOrDefault(earlier, Set.of());
+  }
+
+  /** Makes an approval apply after every outcome, so it waits for no step under just some. */
+  void followEveryOutcome(String approval, String decision) {
+    stopWaiting(approval, id -> id.equals(decision) || !outcomesBefore(id, decision).isEmpty());
+  }
+
+  void stopWaiting(String id, Predicate<String> earlier) {
+    List<String> links = new ArrayList<>(links(steps.get(id), AFTER));
+    if (links.removeIf(link -> earlier.test(stepOf(link)))) {
+      setLinks(steps.get(id), AFTER, links);
     }
   }
 

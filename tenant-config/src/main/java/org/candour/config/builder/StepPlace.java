@@ -2,6 +2,7 @@ package org.candour.config.builder;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.config.UploadContext;
@@ -12,6 +13,7 @@ import org.candour.config.pathway.IdleSettings;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepType;
 import org.candour.config.review.StatutorySteps;
+import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewDocument;
@@ -28,6 +30,9 @@ public final class StepPlace {
 
   public static final String FOLLOWS = "follows";
   public static final String PRECEDES = "precedes";
+
+  /** Stands for a step that is not in the policy yet. No real step has this id. */
+  private static final String NEW_STEP = "new step";
 
   final EditablePolicy policy;
   final PolicyPath stepsPath;
@@ -136,6 +141,13 @@ public final class StepPlace {
   /** Returns the decisions that come before this place, nearest first. */
   List<String> earlierDecisions() {
     return earlier().stream().filter(id -> typeOf(id) == StepType.DECISION).toList();
+  }
+
+  /** Returns the outcomes of a decision that this place is under; empty if it follows any. */
+  Set<String> outcomesOf(String decision) {
+    PolicyNode steps = order.steps().copy();
+    StepOrder.setLinks(steps.open(NEW_STEP), StepOrder.AFTER, after);
+    return new StepOrder(steps).outcomesBefore(NEW_STEP, decision);
   }
 
   /** Returns the role that a step of this review appoints to. */

@@ -93,6 +93,29 @@ final class StepRelinker {
     keepBranches();
   }
 
+  /**
+   * Keeps the other steps under their outcomes after an approval has been given different ones. If
+   * it has gained any, their steps now wait for it.
+   */
+  void keepOthersInPlace(String approval) {
+    for (String id : earliestFirst()) {
+      if (!id.equals(approval) && hasChangedBranch(id)) {
+        if (!appliesWhenever(id, id)) {
+          List<String> links = new ArrayList<>(StepOrder.links(steps.get(id), AFTER));
+          links.add(0, steps.get(approval).text("on"));
+          StepOrder.setLinks(steps.get(id), AFTER, links);
+        }
+        keepBranch(id, List.of());
+      }
+      if (order.excludes(id, approval)) {
+        order.stopWaiting(id, approval::equals);
+      }
+    }
+    if (appliesWhenever(approval, approval)) {
+      new StepRelinker(steps).holdFor(approval);
+    }
+  }
+
   /** Returns whether a step now applies after other outcomes than it did. */
   boolean hasChangedBranch(String id) {
     return !order.branchesOf(id).equals(original.branchesOf(id));
@@ -216,26 +239,29 @@ final class StepRelinker {
   }
 
   private void keepBranches(String... removed) {
-    List<String> ids = earliestFirst();
-    for (String id : ids) {
-      if (steps.get(id).equals(original.steps().get(id))) {
-        continue;
+    for (String id : earliestFirst()) {
+      if (!steps.get(id).equals(original.steps().get(id))) {
+        keepBranch(id, List.of(removed));
       }
-      List<Map.Entry<String, Set<String>>> innermostFirst =
-          original.branchesOf(id).entrySet().stream()
-              .filter(branch -> !List.of(removed).contains(branch.getKey()))
-              .sorted(Comparator.comparingInt(branch -> -ids.indexOf(branch.getKey())))
-              .toList();
-      for (Map.Entry<String, Set<String>> branch : innermostFirst) {
-        if (!isWithin(order.branchesOf(id), branch)) {
-          List<String> links =
-              new ArrayList<>(
-                  PathwayGraph.linkCodes(List.of(new After(branch.getKey(), branch.getValue()))));
-          StepOrder.links(steps.get(id), AFTER).stream()
-              .filter(link -> !stepOf(link).equals(branch.getKey()))
-              .forEach(links::add);
-          StepOrder.setLinks(steps.get(id), AFTER, links);
-        }
+    }
+  }
+
+  private void keepBranch(String id, List<String> removed) {
+    List<String> ids = earliestFirst();
+    List<Map.Entry<String, Set<String>>> innermostFirst =
+        original.branchesOf(id).entrySet().stream()
+            .filter(branch -> !removed.contains(branch.getKey()))
+            .sorted(Comparator.comparingInt(branch -> -ids.indexOf(branch.getKey())))
+            .toList();
+    for (Map.Entry<String, Set<String>> branch : innermostFirst) {
+      if (!isWithin(order.branchesOf(id), branch)) {
+        List<String> links =
+            new ArrayList<>(
+                PathwayGraph.linkCodes(List.of(new After(branch.getKey(), branch.getValue()))));
+        StepOrder.links(steps.get(id), AFTER).stream()
+            .filter(link -> !stepOf(link).equals(branch.getKey()))
+            .forEach(links::add);
+        StepOrder.setLinks(steps.get(id), AFTER, links);
       }
     }
   }

@@ -10,9 +10,12 @@ import org.candour.config.pathway.StepType;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A review that is built from blank, with the types of step and the outcomes page. */
 class StepTypesTest {
@@ -47,13 +50,63 @@ class StepTypesTest {
   }
 
   @Test
+  void an_approval_covers_every_outcome_wherever_it_is_placed() {
+    add(StepType.DECISION, "", GROUP);
+    String report = add(StepType.ATTACH, DECISION + "=go-ahead");
+    String share = add(StepType.TASK, report, "name: Share it");
+    String tell = add(StepType.NOTIFY, DECISION + "=stop");
+    String draft = author.policy().yaml();
+
+    for (String above : List.of(DECISION + "=go-ahead", report)) {
+      author.withText(draft);
+      String below = above.equals(report) ? share : report;
+      String approval = add(StepType.APPROVAL, above, GROUP, "precedes: " + below);
+
+      assertThat(stepsAfter("go-ahead")).containsExactlyInAnyOrder(approval, report, share);
+      assertThat(stepsAfter("stop")).containsExactlyInAnyOrder(approval, tell);
+      assertThat(review().from(approval)).contains(report, share, tell);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"covers: every", "after: " + DECISION})
+  void widening_or_narrowing_an_approval_leaves_other_steps_under_their_outcomes(String widen) {
+    add(StepType.DECISION, "", GROUP);
+    String approval = add(StepType.APPROVAL, DECISION + "=go-ahead", GROUP, "covers: only");
+    String report = add(StepType.ATTACH, approval);
+    String tell = add(StepType.NOTIFY, DECISION + "=stop");
+    assertThat(stepsAfter("stop")).containsExactly(tell);
+
+    author.save(STEPS + "." + approval, widen);
+
+    assertThat(stepsAfter("go-ahead")).containsExactlyInAnyOrder(approval, report);
+    assertThat(stepsAfter("stop")).containsExactlyInAnyOrder(approval, tell);
+    assertThat(review().from(approval)).contains(report, tell);
+
+    String file = add(StepType.TASK, approval, "name: File it");
+    author.save(STEPS + "." + approval, "after: " + DECISION + "=go-ahead");
+
+    assertThat(stepsAfter("stop")).containsExactlyInAnyOrder(tell, file);
+  }
+
+  private List<String> stepsAfter(String outcome) {
+    ReviewType review = review();
+    Step decision = review.step(DECISION).orElseThrow();
+    return review.steps().stream()
+        .filter(step -> !step.equals(decision))
+        .filter(step -> StepGraph.follows(review, step, decision, outcome))
+        .map(Step::id)
+        .toList();
+  }
+
+  @Test
   void a_step_under_one_outcome_holds_up_nothing_under_another() {
     String report = add(StepType.ATTACH, "");
     add(StepType.DECISION, report, GROUP);
     String signOff = add(StepType.SIGN_OFF, DECISION + "=go-ahead");
     String publish = add(StepType.PUBLISH, signOff + "=signed-off");
     String other = add(StepType.SIGN_OFF, DECISION + "=stop", "name: File it");
-    String approval = add(StepType.APPROVAL, DECISION + "=stop", GROUP);
+    String approval = add(StepType.APPROVAL, DECISION + "=stop", GROUP, "covers: only");
 
     assertThat(review().from(approval)).contains(other).doesNotContain(publish);
     assertThat(
@@ -189,6 +242,7 @@ class StepTypesTest {
             tell,
             GROUP,
             "name: Hear any appeal",
+            "covers: only",
             "silence: agrees",
             "within: 14",
             "within.unit: days",
