@@ -74,6 +74,9 @@ class DocumentsTest {
     assertThat(PolicyGap.in(twice.review().type())).hasSize(question.contains("signs off") ? 0 : 1);
 
     twice.does("director", decided("agreed", Map.of())).attach("cc");
+    assertThat(twice.tasks())
+        .filteredOn(task -> task.contains("version") || task.contains("Review a decision"))
+        .containsExactly("post:manager: Sign off version 3 of “Report”");
     twice.does("director", decided("agreed", version(3)));
     assertThat(twice.approved()).contains("bb");
     assertThat(twice.assessment().findings())
@@ -84,6 +87,18 @@ class DocumentsTest {
     twice.does("manager", checked);
     assertThat(twice.approved()).contains("cc");
     assertThat(twice.assessment().findings()).isEmpty();
+  }
+
+  @Test
+  void a_later_version_is_a_task_for_the_signer_and_not_for_the_business_unit() {
+    review.readyToWrite().attach("aa").does("manager", done("write", PLAIN));
+    review.does("director", decided("agreed", version(1))).attach("bb");
+
+    assertThat(review.tasks()).contains("post:director: Sign off version 2 of “Report”");
+    assertThat(review.assessment().workList()).isEmpty();
+
+    review.does("director", decided("agreed", version(2)));
+    assertThat(review.tasks()).noneMatch(task -> task.contains("Sign off"));
   }
 
   @Test

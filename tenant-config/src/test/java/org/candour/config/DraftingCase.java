@@ -21,6 +21,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.validation.Ruling;
 import org.candour.engine.validation.Strictness;
 
@@ -137,6 +138,12 @@ final class DraftingCase {
 
   Assessment assessment() {
     return driver.assessment();
+  }
+
+  /** Returns the owner and name of each task. */
+  List<String> tasks() {
+    return new CaseTasks(driver.caseFile(), assessment())
+        .all().stream().map(task -> task.owner().code() + ": " + task.name()).toList();
   }
 
   ReviewStatus review() {

@@ -164,8 +164,8 @@ record StepWork(Visit visit) {
   /** Has each decision that a correction undermined made again. */
   String reconsider() {
     Set<Long> undermined =
-        visit.view().assessment().workList().stream()
-            .map(Assessment.WorkListItem::sequence)
+        visit.view().assessment().findings().stream()
+            .map(Assessment.Attention::sequence)
             .collect(Collectors.toSet());
     for (ReviewStatus review : visit.view().assessment().all()) {
       for (StepStatus status : review.steps()) {

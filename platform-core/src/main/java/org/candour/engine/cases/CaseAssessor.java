@@ -92,8 +92,8 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     DisagreementBlocks blocks = new DisagreementBlocks(alone, index.facts());
     List<ReviewStatus> reviews = alone.stream().map(r -> r.blockedBy(blocks)).toList();
     AttentionItemSelector selector = new AttentionItemSelector(index);
-    List<Attention> findings =
-        new LazyList<>(() -> selector.unresolved(new OpenFindings(caseFile, index, reviews).all()));
+    OpenFindings open = new OpenFindings(caseFile, index, reviews);
+    List<Attention> findings = new LazyList<>(() -> selector.unresolved(open.all()));
     Assessment.Pathways pathways =
         new Assessment.Pathways(
             reviews.stream().map(r -> withOffers(index, r, findings, blocks)).toList(),
@@ -102,7 +102,8 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                 .flatMap(reviewJournalIndex -> caseDuties(index, reviewJournalIndex, alone))
                 .map(review -> withOffers(index, review, findings, blocks)));
     Assessment.Concerns concerns =
-        new Assessment.Concerns(findings, new LazyList<>(() -> selector.all(findings)));
+        new Assessment.Concerns(
+            findings, new LazyList<>(() -> selector.all(open.forBusinessUnit(findings))));
     return assessment(index, pathways, concerns, index.plan());
   }
 

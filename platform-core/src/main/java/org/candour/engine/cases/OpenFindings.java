@@ -46,9 +46,24 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
     }
     new DisputedMeetingRecords(index.journal()).all(since::isSuperseded).forEach(found::add);
     reviews.forEach(review -> recheckDecisions(review, found));
-    reviews.forEach(
-        review -> found.addAll(new ReviewDocuments(review, index.all()).laterVersions()));
+    found.addAll(laterVersions());
     return found;
+  }
+
+  /** Returns the findings that are left to the business unit: a later version is its signer's. */
+  List<Attention> forBusinessUnit(List<Attention> findings) {
+    List<Attention> left = new ArrayList<>(findings);
+    if (!left.isEmpty()) {
+      left.removeAll(laterVersions());
+    }
+    return left;
+  }
+
+  private List<Attention> laterVersions() {
+    return reviews.stream()
+        .flatMap(review -> new ReviewDocuments(review, index.all()).laterVersions().stream())
+        .map(ReviewDocuments.LaterVersion::finding)
+        .toList();
   }
 
   private static List<Reason> breaches(KnownEntry known) {

@@ -259,11 +259,18 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
   }
 
   /**
-   * Returns a finding for each sign-off that a later version has overtaken, so that it is offered
-   * again.
+   * A sign-off that a later version has overtaken.
+   *
+   * @param finding what has the step offered again
    */
-  public List<Assessment.Attention> laterVersions() {
-    List<Assessment.Attention> found = new ArrayList<>();
+  public record LaterVersion(
+      ReviewDocument document,
+      DocumentVersion version,
+      StepStatus step,
+      Assessment.Attention finding) {}
+
+  public List<LaterVersion> laterVersions() {
+    List<LaterVersion> found = new ArrayList<>();
     for (ReviewDocument document : ReviewDocument.of(review.type())) {
       Optional<DocumentVersion> latest = latest(document.id(), Optional.empty());
       List<StepStatus> all = latest.isEmpty() ? List.of() : signOffs(document.id());
@@ -277,8 +284,9 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         // Sign-offs that chose different versions would otherwise have no way to agree.
         if (newest.sequence() > signedAt
             || (approved.isEmpty() && all.stream().allMatch(StepStatus::isDone))) {
-          found.add(
-              new Assessment.Attention(signedAt, notSignedOff(document, step, newest, approved)));
+          Assessment.Attention finding =
+              new Assessment.Attention(signedAt, notSignedOff(document, step, newest, approved));
+          found.add(new LaterVersion(document, newest, step, finding));
         }
       }
     }

@@ -15,6 +15,8 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.documents.ReviewDocuments.LaterVersion;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.reports.PeriodReportStatus;
@@ -37,7 +39,42 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
         .filter(review -> report(review).isEmpty())
         .forEach(review -> missingReport(review).ifPresent(tasks::add));
     requested().forEach(request -> tasks.add(request.task()));
+    if (!assessment.findings().isEmpty()) {
+      assessment.reviews().forEach(review -> tasks.addAll(laterSignOffs(review)));
+    }
     return tasks;
+  }
+
+  /** Asks each signer, in the policy's order, for a version that came after their sign-off. */
+  private List<Task> laterSignOffs(ReviewStatus review) {
+    List<LaterVersion> all =
+        new ReviewDocuments(review, caseFile.journal().known()).laterVersions();
+    return all.stream()
+        .filter(later -> assessment.findings().contains(later.finding()))
+        .filter(later -> all.stream().noneMatch(first -> comesBefore(review, first, later)))
+        .map(later -> signOff(review, later))
+        .toList();
+  }
+
+  private static boolean comesBefore(ReviewStatus review, LaterVersion first, LaterVersion second) {
+    return first.document().id().equals(second.document().id())
+        && review.type().precedes(first.step().step().id(), second.step().step().id());
+  }
+
+  /** A group may have to meet again, so the business unit is sent to all that the step offers. */
+  private Task signOff(ReviewStatus review, LaterVersion later) {
+    TaskOwner owner =
+        later.step().takenBy(assessment.facts()).map(TaskOwner::of).orElse(TaskOwner.BUSINESS_UNIT);
+    String version =
+        "version %d of “%s”".formatted(later.version().number(), later.document().name());
+    return RequestedTask.of(
+            caseFile.journal().find(later.version().sequence()).orElseThrow().entry(),
+            new ReviewStepKey(review.review(), later.step().step().id()),
+            owner.isBusinessUnit() ? Task.Kind.RECHECK : Task.Kind.APPROVE,
+            owner,
+            owner.isBusinessUnit() ? "Have " + version + " signed off" : "Sign off " + version,
+            Optional.empty())
+        .task();
   }
 
   List<RequestedTask> requested() {
