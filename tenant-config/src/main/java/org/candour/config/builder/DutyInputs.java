@@ -126,7 +126,10 @@ final class DutyInputs extends TypeInputs {
               new Effect("Request", "The business unit selects the agencies and asks them."),
               new Effect("Returns", "Each agency says what it knows, or sends a nil return."));
       case NOTIFY ->
-          List.of(new Effect("Notice", "Candour can email those who have an account or address."));
+          List.of(
+              new Effect(
+                  "Notice",
+                  "Candour can email those who have an account or address. A notice does not let them open the case."));
       case APPOINT ->
           List.of(
               new Effect(

@@ -138,6 +138,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
         duty.name(),
         topic(review, duty),
         named(sending.isPresent() ? recipients.byMail() : recipients.to()),
+        named(recipients.to().stream().filter(this::lacksAccess).toList()),
         named(recipients.without()),
         recipients.others(),
         goesOutside(duty),
@@ -145,6 +146,11 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
             || duty.askedQuestions().stream().anyMatch(question -> question.rule().isPresent()),
         sending,
         sending.isPresent() ? Optional.empty() : alreadyNotified(review, duty, recipients));
+  }
+
+  private boolean lacksAccess(PersonId person) {
+    return !person.equals(PersonId.REFERRER)
+        && !Engine.checkAccess(opened.caseFile(), opened.assessment(), person).open();
   }
 
   private Optional<NoticeView.Notified> alreadyNotified(

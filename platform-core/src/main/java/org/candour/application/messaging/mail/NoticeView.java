@@ -13,6 +13,7 @@ import org.candour.domain.time.EventTime;
  * @param name the step name
  * @param message the topic stated in the email
  * @param to the email recipients
+ * @param withoutAccess those of them who cannot open the case
  * @param without the intended recipients who have no work email address
  * @param byHand descriptions of the other recipients, who must be notified manually
  * @param goesOutside whether the policy names a recipient that the service can never email
@@ -27,6 +28,7 @@ public record NoticeView(
     String name,
     String message,
     List<Person> to,
+    List<Person> withoutAccess,
     List<Person> without,
     List<String> byHand,
     boolean goesOutside,
@@ -35,6 +37,7 @@ public record NoticeView(
     Optional<Notified> alreadyNotified) {
   public NoticeView {
     to = List.copyOf(to);
+    withoutAccess = List.copyOf(withoutAccess);
     without = List.copyOf(without);
     byHand = List.copyOf(byHand);
   }
@@ -81,6 +84,7 @@ public record NoticeView(
         step,
         name,
         message,
+        List.of(),
         List.of(),
         without,
         byHand,

@@ -23,8 +23,7 @@ import org.candour.engine.validation.Authority;
 
 /**
  * Words notices and overdue alerts for the recipients named by the policy, who may not be involved
- * in the case. A recipient without access is told whom to ask, and is given the reference only of
- * overdue work, which they must follow up.
+ * in the case. A recipient without access is given the reference, and is told whom to ask.
  */
 record PolicyRecipientMailRenderer(
     Instant now, MailSender sender, OutboxRow row, String reference, LoadedCase loaded) {
@@ -52,7 +51,7 @@ record PolicyRecipientMailRenderer(
         ? MailItem.of(kind, subject + " (" + reference + ")", opening, link, closing)
         : MailItem.of(
             kind,
-            kind == MailKind.NOTICE ? subject : subject + " (" + reference + ")",
+            subject + " (" + reference + ")",
             opening,
             MailItem.Link.home(),
             "You do not have access to this case. To find out more, "

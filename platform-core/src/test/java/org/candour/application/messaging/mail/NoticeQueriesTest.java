@@ -278,10 +278,13 @@ class NoticeQueriesTest {
     Fixture told =
         Fixture.of(
             db, List.of("head"), new Owner.HolderOf("head", "Head of Safeguarding in Schools"));
+    assertEquals(told.seen().to(), told.seen().withoutAccess());
     done(told.sends(NOW));
     List<RenderedMail> mails = told.deliver(minutes(1));
-    assertEquals(List.of("head: For your information: Ask the agencies"), lines(mails));
-    assertFalse(mails.toString().contains(told.reference()));
+    assertEquals(
+        List.of("head: For your information: Ask the agencies (" + told.reference() + ")"),
+        lines(mails));
+    assertFalse(mails.toString().contains("/cases/"));
   }
 
   @Test

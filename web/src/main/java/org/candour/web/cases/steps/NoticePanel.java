@@ -80,6 +80,7 @@ public record NoticePanel(
     return "The email says “"
         + notice.message()
         + (to.equals(List.of(PersonId.REFERRER)) ? "”." : "”, with the case reference and a link.")
+        + describeAccess(notice)
         + (to.contains(PersonId.REFERRER)
             ? " The referrer’s address has not been checked, so their email gives the date of the referral and does not identify the case."
             : "");
@@ -87,6 +88,15 @@ public record NoticePanel(
 
   public String othersInWords() {
     return "We cannot email " + Sentence.and(others) + ". If you tell them later, record it then.";
+  }
+
+  private static String describeAccess(NoticeView notice) {
+    return notice.withoutAccess().isEmpty()
+        ? ""
+        : " "
+            + Sentence.and(names(notice.withoutAccess()))
+            + " cannot open this case, and will be told to ask you about it. To let them read it,"
+            + " first add them under “Who can see this case”.";
   }
 
   private static String describeEarlierMail(NoticeView.Notified notified) {

@@ -34,6 +34,7 @@ class NoticePanelTest {
         "Agencies told",
         "There is an outcome.",
         List.of(ANN),
+        List.of(),
         List.of(BEN),
         byHand,
         false,
@@ -95,6 +96,7 @@ class NoticePanelTest {
                 "Agencies told",
                 "There is an outcome.",
                 List.of(),
+                List.of(),
                 List.of(BEN),
                 List.of(),
                 false,
@@ -124,6 +126,15 @@ class NoticePanelTest {
   }
 
   @Test
+  void says_who_cannot_open_the_case() {
+    NoticeView notice = notice(List.of(), Optional.empty());
+
+    assertThat(NoticePanel.describeEmail(notice)).doesNotContain("cannot open");
+    assertThat(NoticePanel.describeEmail(RecordCopy.with(notice, "withoutAccess", List.of(ANN))))
+        .contains("Ann Field cannot open this case");
+  }
+
+  @Test
   void promises_no_reference_to_a_referrer_without_an_account() {
     List<Person> to = List.of(new Person(PersonId.REFERRER, "The referrer"));
     String html =
@@ -134,6 +145,7 @@ class NoticePanelTest {
                 "Told",
                 "News.",
                 to,
+                List.of(),
                 List.of(),
                 List.of(),
                 false,
