@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -167,10 +168,8 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
         .forEach(
             (stage, all) -> {
               List<Step> steps =
-                  stage.equals(REVIEW)
-                          && !declaresStages(review.type())
-                          && outcome.filter(this::holdsNoReviewHere).isPresent()
-                      ? List.of()
+                  stage.equals(REVIEW) && !declaresStages(review.type())
+                      ? outcome.map(made -> stepsOfReview(made, all)).orElse(all)
                       : all;
               List<StepStatus> known = review.statusesOf(steps);
               boolean lacksReport =
@@ -180,6 +179,26 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
                   new Group(stage.name(), known, lacksReport || known.size() < steps.size()));
             });
     return groups;
+  }
+
+  /** A review that has no steps under its own outcome is made of those that follow any outcome. */
+  private List<Step> stepsOfReview(ReviewOutcome made, List<Step> underOutcomes) {
+    if (holdsNoReviewHere(made)) {
+      return List.of();
+    }
+    ReviewType type = review.type();
+    Step.Decision decision = (Step.Decision) made.decision().step();
+    boolean hasNoneOfItsOwn =
+        decision.option(made.option()).filter(DecisionOption::holdsReview).isPresent()
+            && review.statusesOf(underOutcomes).stream()
+                .allMatch(step -> step.state() == StepStatus.State.NOT_ASKED);
+    if (!hasNoneOfItsOwn) {
+      return underOutcomes;
+    }
+    List<Step> deciding = PathwayOutline.of(type).stages().getOrDefault(DECISION, List.of());
+    return type.steps().stream()
+        .filter(step -> type.from(decision.id()).contains(step.id()) && !deciding.contains(step))
+        .toList();
   }
 
   /** The steps that close a referral, or hand it to another type of review, are not a review. */

@@ -190,6 +190,21 @@ class ReviewProgressTest {
   }
 
   @Test
+  void a_review_that_is_held_is_needed_even_if_its_steps_follow_every_outcome() {
+    String yaml =
+        OLDER
+            .replace(
+                "{ review: A review, none: No review }",
+                "{ review: { name: A review, counts as: learning-review },"
+                    + " none: { name: No review, counts as: no-further-action } }")
+            .replace("after: [decide]", "after: [{ decide: none }]")
+            .replace("after: [{ decide: review }]", "after: [decide]");
+
+    assertThat(stages(decided(yaml, "2026-03-16", "review"))).endsWith("Review CURRENT");
+    assertThat(stages(decided(yaml, "2026-03-16", "none"))).endsWith("Review NOT_NEEDED");
+  }
+
+  @Test
   void a_framework_with_stages_and_no_clock_counts_down_to_its_decision() {
     assertThat(
             progress(asked(FRAMEWORK.replaceAll("(?m)^ *clock:.*\n", "")))
