@@ -26,7 +26,8 @@ import org.candour.engine.progress.StatutoryClock.Mark;
 
 /**
  * Finds the statutory clock that is running in a review. A clock runs until all its steps are
- * completed, and counts down to the longest of their time limits.
+ * completed, and counts down to the longest of their time limits. While one of those has no start
+ * date, the longest is not known, so an outstanding step's limit is shown under its own name.
  */
 record ClockSelector(ReviewStatus review, Instant now) {
   private static final Comparator<StepDeadline> BINDING_THEN_LONGEST =
@@ -43,9 +44,13 @@ record ClockSelector(ReviewStatus review, Instant now) {
       List<Step> steps = clock.getValue();
       int until = Math.max(from, review.type().positionOf(steps.get(steps.size() - 1).id()) + 1);
       List<Step> covered = all.subList(from, until);
-      Optional<StepDeadline> deadline = deadline(steps);
+      List<StepStatus> statuses = review.statusesOf(steps);
+      boolean undated = statuses.stream().anyMatch(ClockSelector::lacksStartDate);
+      Optional<StepDeadline> deadline =
+          deadline(statuses.stream().filter(status -> !undated || !status.isDone()).toList());
       if (deadline.isPresent()) {
-        return Optional.of(clock(clock.getKey(), deadline.get(), covered));
+        String caption = undated ? ownCaption(deadline.get()) : clock.getKey();
+        return Optional.of(clock(caption, deadline.get(), covered));
       }
       from = until;
     }
@@ -119,11 +124,27 @@ record ClockSelector(ReviewStatus review, Instant now) {
         && within.anchor() instanceof DeadlineAnchor.StepMet;
   }
 
+  /** Whether one of a step's limits counts from a date of the case that is not known. */
+  private static boolean lacksStartDate(StepStatus status) {
+    return status.due().stream()
+        .filter(due -> due.dueBefore().isEmpty() && !due.target())
+        .anyMatch(
+            due ->
+                status.step().limits().stream()
+                    .filter(limit -> limit.rule().id().equals(due.rule().id()))
+                    .anyMatch(limit -> countsFromStart(limit.shape())));
+  }
+
+  private String ownCaption(StepDeadline deadline) {
+    Step step = review.type().step(deadline.step()).orElseThrow();
+    return step.labels().milestone().orElse("“" + step.taskName() + "”") + " due";
+  }
+
   /** Prefers a binding limit to a target. Empty if the clock has not started or has stopped. */
-  private Optional<StepDeadline> deadline(List<Step> steps) {
+  private Optional<StepDeadline> deadline(List<StepStatus> steps) {
     boolean running = false;
     List<StepDeadline> dated = new ArrayList<>();
-    for (StepStatus status : review.statusesOf(steps)) {
+    for (StepStatus status : steps) {
       running |= !status.isDone();
       for (StepDeadline due : status.due()) {
         if (due.calculation().isPresent() && due.dueBefore().isPresent() && span(due) >= 0) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import org.candour.application.reporting.figures.FullReviews;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.CaseSummary;
@@ -106,6 +107,29 @@ class DudleyTest {
 
     assertThat(FullReviews.concluded(summary().reviews().get(0)))
         .contains(LocalDate.of(2026, 4, 7));
+  }
+
+  @Test
+  void the_meetings_deadline_is_not_called_the_national_panels() {
+    CaseDriver unaware =
+        CaseDriver.of("dudley")
+            .post("business-manager")
+            .worksFor("social-worker", "dudley-council")
+            .on("2026-03-02")
+            .by("social-worker")
+            .refers(
+                "child-rapid-review",
+                "dudley-council",
+                Map.of("abuse", choice("suspected"), "died", no(), "seriously-harmed", yes()),
+                Map.of(
+                    "why-refer", text("Invented reason."),
+                    "safeguarding-lead", text("Invented lead"),
+                    "lead-agrees", yes()));
+
+    assertThat(List.of(path, unaware))
+        .map(c -> ReviewProgress.of(c.review(), c.now()).clock().orElseThrow())
+        .map(clock -> clock.caption() + " " + clock.due())
+        .containsExactly("Report due with the national Panel 2026-03-20", "Meeting due 2026-03-19");
   }
 
   @Test
