@@ -103,7 +103,7 @@ class CaseEntryDescriptionsTest {
       a conflict of interest.
       11 Disagreement settled: Learning exercise | Review Panel, with Chief inspector. 1 disagreed. \
       1 withdrew because of a conflict of interest. \
-      Adopts the report in entry 7.
+      Confirms the decision of 1 April 2026.
       12 Decision recorded: Learning exercise | Review Panel, with Chief inspector. 1 disagreed. \
       1 withdrew because of a conflict of interest.
       13 Scrutineer's answer: Agrees

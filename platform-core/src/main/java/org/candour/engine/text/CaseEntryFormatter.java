@@ -88,7 +88,7 @@ public record CaseEntryFormatter(
   }
 
   private CaseNames names(Optional<Framework> entryFramework) {
-    return new CaseNames(framework, assessment, entryFramework, people);
+    return new CaseNames(framework, assessment, entryFramework, history, people);
   }
 
   private EntryText text(JournalEntry entry) {

@@ -1,13 +1,17 @@
 package org.candour.engine.text;
 
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.validation.Journal;
 
 /**
  * Resolves the ids in a case's entries to display names.
@@ -19,9 +23,15 @@ record CaseNames(
     Framework framework,
     Assessment assessment,
     Optional<Framework> entryFramework,
+    List<JournalEntry> history,
     Function<PersonId, String> people) {
   String person(PersonId person) {
     return people.apply(person);
+  }
+
+  /** Returns the day on which an entry happened, if the reader can see it. */
+  Optional<LocalDate> dayOf(long sequence) {
+    return Journal.of(history).find(sequence).map(entry -> entry.happened().day());
   }
 
   Optional<ReviewStatus> review(String id) {

@@ -21,6 +21,7 @@ import org.candour.domain.quorum.vote.RecordedVotes;
 import org.candour.domain.quorum.vote.Voting;
 import org.candour.domain.quorum.vote.VotingNotSet;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
 
 /** Describes decisions, endorsements and disagreements. */
 record DecisionEntryFormatter(CaseNames names) {
@@ -98,11 +99,15 @@ record DecisionEntryFormatter(CaseNames names) {
         sitting(disagreementSettled, disagreementSettled.sitting()), disagreementSettled.adopts());
   }
 
-  private static List<String> adopting(List<String> sentences, Optional<Long> adopts) {
+  private List<String> adopting(List<String> sentences, Optional<Long> adopts) {
     return Stream.concat(
             sentences.stream(),
             adopts.stream()
-                .map(sequenceNumber -> "Adopts the report in entry " + sequenceNumber + "."))
+                .map(names::dayOf)
+                .map(
+                    day ->
+                        day.map(made -> "Confirms the decision of " + LondonTime.format(made) + ".")
+                            .orElse("Confirms an earlier decision.")))
         .toList();
   }
 

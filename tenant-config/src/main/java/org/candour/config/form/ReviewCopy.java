@@ -78,7 +78,7 @@ public final class ReviewCopy {
     review.put("name", name);
     review.put("concept", category);
     review.put("rule", rule);
-    review.put("says", "A case can be referred for: " + name + ".");
+    review.put("says", "The partnership considers each referral for this type of review.");
     review.put("cites", source);
     review.put("level", "refuse");
     review.put("referral", referral);

@@ -371,9 +371,6 @@ final class StepChapterBuilder {
         "Order",
         Plural.choose(ways.size(), "This can start after:", "This can start after all of these:"),
         ways.stream().map(this::describePrerequisite).toList());
-    if (ways.stream().anyMatch(way -> !way.outcomes().isEmpty())) {
-      add("after", "Order", "It is not needed if the outcome is different.");
-    }
   }
 
   private RuleDescription describePrerequisite(StepGuard.After way) {

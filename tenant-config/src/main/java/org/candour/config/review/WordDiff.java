@@ -2,12 +2,13 @@ package org.candour.config.review;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows how a phrase changed, without repeating what did not: "10 → 7 working days". */
 final class WordDiff {
-  private static final int CONTEXT = 2;
+  private static final Pattern UNIT_OF_TIME = Pattern.compile("(hour|day|week|month|year)s?\\W*");
 
   /** The most words, in both phrases together, that are shown in full. */
   private static final int SHORT = 12;
@@ -51,10 +52,13 @@ final class WordDiff {
           ? String.join(" ", was) + " → " + String.join(" ", is)
           : shorten(gone) + " → " + shorten(added);
     }
+    // A unit can have two words, as in "working days".
+    int next = is.size() - end;
+    int unit = end > 1 && UNIT_OF_TIME.matcher(is.get(next + 1)).matches() ? 2 : Math.min(end, 1);
     return Stream.of(
             is.subList(end == 0 ? Math.max(0, start - 1) : start, start),
             List.of(gone, "→", added),
-            is.subList(is.size() - end, is.size() - end + Math.min(end, CONTEXT)))
+            is.subList(next, next + unit))
         .flatMap(List::stream)
         .collect(Collectors.joining(" "));
   }
