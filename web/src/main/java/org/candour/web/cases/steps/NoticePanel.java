@@ -95,7 +95,7 @@ public record NoticePanel(
         ? ""
         : " "
             + Sentence.and(names(notice.withoutAccess()))
-            + " cannot open this case, and will be told to ask you about it. To let them read it,"
+            + " cannot open this case, and will be told who to ask. To let them read it,"
             + " first add them under “Who can see this case”.";
   }
 

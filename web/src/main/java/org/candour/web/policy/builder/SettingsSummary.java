@@ -126,7 +126,9 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
     }
     rows.add(
         new SummaryRow(
-            "Applies to", sentences(path + ".when", "Every case"), form(path + ".when")));
+            "Applies to",
+            sentences(path + ".when", "Every case that reaches this step"),
+            form(path + ".when")));
     List<String> limits = step.limits().stream().map(summary::limit).toList();
     if (!limits.isEmpty()) {
       rows.add(
