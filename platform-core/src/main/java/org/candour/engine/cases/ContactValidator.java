@@ -2,6 +2,7 @@ package org.candour.engine.cases;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.candour.domain.criteria.Value;
@@ -78,19 +79,20 @@ record ContactValidator(
 
   private void validateAnswers(ContactEvent event) {
     List<Field> fields = ContactFields.of(event);
-    new TreeMap<>(event.answers())
-        .forEach(
-            (id, value) ->
-                result.addViolation(
-                    fields.stream()
-                        .filter(field -> field.id().equals(id))
-                        .findFirst()
-                        .map(field -> field.validate(value))
-                        .orElseGet(
-                            () ->
-                                Optional.of(
-                                    Reason.input(
-                                        id, "“" + id + "” cannot be recorded for this person.")))));
+    Map<String, Value> answers = new TreeMap<>(event.answers());
+    context.proposal().why().ifPresent(why -> answers.remove(ReferralValidator.WHY));
+    answers.forEach(
+        (id, value) ->
+            result.addViolation(
+                fields.stream()
+                    .filter(field -> field.id().equals(id))
+                    .findFirst()
+                    .map(field -> field.validate(value))
+                    .orElseGet(
+                        () ->
+                            Optional.of(
+                                Reason.input(
+                                    id, "“" + id + "” cannot be recorded for this person.")))));
   }
 
   private void validateLead(PersonId person) {

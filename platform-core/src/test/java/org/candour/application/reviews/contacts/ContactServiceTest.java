@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
@@ -78,6 +79,22 @@ class ContactServiceTest {
   private static CaseView done(Outcome<CaseView> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Done.class);
     return ((Outcome.Done<CaseView>) outcome).result();
+  }
+
+  @Test
+  void a_contact_keeps_the_reason_for_not_following_the_procedure(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    var note = new ContactCommand.NoteContact("relative-1", "She rang.");
+
+    CaseView view =
+        done(
+            scenario
+                .casework()
+                .cases()
+                .execute(scenario.unit(), scenario.reference(), note, Commands.because("Agreed.")));
+
+    assertThat(view.history().get(view.history().size() - 1).event().textOf("why"))
+        .isEqualTo("Agreed.");
   }
 
   @Test
