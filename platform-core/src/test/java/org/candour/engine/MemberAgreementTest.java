@@ -8,13 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.Verdict;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -117,5 +123,38 @@ class MemberAgreementTest {
             .isRefused(extended("returns", "NS-H-03", "Fri 27 Mar 2026")),
         "The deadline for “Return what you hold” passed on 13 March 2026. It can only"
             + " be extended before it passes.");
+  }
+
+  @Test
+  void stands_when_an_erased_name_is_removed_from_the_reasons() {
+    CaseScenario agreed =
+        decided.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.answers("scrutiny", "agree"));
+    long decision = agreed.step("what-next").sequence().orElseThrow();
+    EntryMetadata last = agreed.last().metadata();
+    JournalEntry redaction =
+        new JournalEntry(
+            agreed.last().subject(),
+            agreed.last().sequence() + 1,
+            new EntryMetadata(
+                last.happened(),
+                last.recorded(),
+                Actor.SERVICE,
+                last.basis(),
+                last.framework(),
+                last.calendar()),
+            new CorrectionEvent.Corrected(
+                decision,
+                "reasons",
+                Map.of("reasons", new Value.Text(Value.Erased.MARKER + " fell."))),
+            Verdict.plain());
+    CaseFile file = agreed.caseFile();
+
+    Assessment after =
+        Engine.assess(
+            file.withJournal(file.journal().plus(List.of(redaction))),
+            last.recorded(),
+            last.recorded());
+
+    assertEquals(List.of(), after.findings());
   }
 }

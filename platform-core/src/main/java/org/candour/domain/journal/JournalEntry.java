@@ -1,5 +1,7 @@
 package org.candour.domain.journal;
 
+import org.candour.domain.body.Actor;
+
 /**
  * An immutable journal entry. Its sequence number ({@code sequence}) starts at 1 and has no gaps.
  */
@@ -20,5 +22,12 @@ public record JournalEntry(
   /** Returns a copy with another event. */
   public JournalEntry withEvent(JournalEvent other) {
     return new JournalEntry(subject, sequence, metadata, other, verdict);
+  }
+
+  /** Returns whether it puts back what an erasure left of a text, which corrects nothing. */
+  public boolean isRedaction() {
+    return event instanceof CorrectionEvent.Corrected correction
+        && !correction.field().equals(CorrectionEvent.Corrected.WITHDRAWN)
+        && metadata.by().equals(Actor.SERVICE);
   }
 }

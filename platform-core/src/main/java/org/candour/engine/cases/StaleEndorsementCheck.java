@@ -60,6 +60,7 @@ record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex index, ReviewSt
             k ->
                 k.event() instanceof Corrected corrected
                     && corrected.place() == decided
+                    && !k.entry().isRedaction()
                     && !corrected.field().equals(Corrected.HAPPENED));
   }
 

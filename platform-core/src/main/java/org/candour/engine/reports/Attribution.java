@@ -27,6 +27,7 @@ public record Attribution(String source, String date) {
             .filter(
                 later ->
                     later.isActive()
+                        && !later.entry().isRedaction()
                         && later.event() instanceof CorrectionEvent.Corrected correction
                         && correction.place() == entry.sequence()
                         && correction.field().equals(question))

@@ -92,6 +92,9 @@ public record CaseEntryFormatter(
   }
 
   private EntryText text(JournalEntry entry) {
+    if (entry.event() instanceof CorrectionEvent.Corrected redaction && entry.isRedaction()) {
+      return EntryText.of("Erased words were removed from entry " + redaction.place());
+    }
     if (entry.event() instanceof FamilyEvent event
         && DeathEntryFormatter.describes(event)
         && (Deaths.isRecordedBy(event) || Deaths.isWithdrawnBy(event))) {
@@ -174,6 +177,17 @@ public record CaseEntryFormatter(
 
   /** Returns the fields that an entry answers, in the order they were asked. */
   public List<Field> fields(JournalEntry entry) {
+    if (!(entry.event() instanceof ProgressEvent.StepDone
+        || entry.event() instanceof CorrectionEvent.Corrected)) {
+      return unlabelledFields(entry);
+    }
+    RestrictedContent restricted = RestrictedContent.in(history);
+    return unlabelledFields(entry).stream()
+        .map(field -> restricted.labelled(entry.sequence(), field))
+        .toList();
+  }
+
+  private List<Field> unlabelledFields(JournalEntry entry) {
     if (DeathEntryFormatter.describes(entry.event())) {
       return DeathEntryFormatter.fields(entry.event());
     }
@@ -187,6 +201,15 @@ public record CaseEntryFormatter(
       new CaseReferrals(Journal.of(history), frameworks.versions())
           .containing(further)
           .ifPresent(referral -> fields.addAll(FurtherReferralFormatter.fields(further, referral)));
+    }
+    if (entry.event() instanceof CorrectionEvent.Corrected correction) {
+      history.stream()
+          .filter(
+              earlier ->
+                  earlier.sequence() == correction.place() && earlier.sequence() < entry.sequence())
+          .flatMap(earlier -> unlabelledFields(earlier).stream())
+          .filter(f -> f.id().equals(correction.field()) && values.containsKey(f.id()))
+          .forEach(fields::add);
     }
     if (entry.event() instanceof AuditEvent) {
       AuditFields.ALL.stream().filter(f -> values.containsKey(f.id())).forEach(fields::add);
@@ -215,11 +238,6 @@ public record CaseEntryFormatter(
         .sorted()
         .map(id -> reportAnswer(framework, id).orElseGet(() -> builtInField(id)))
         .forEach(fields::add);
-    if (entry.event() instanceof ProgressEvent.StepDone
-        || entry.event() instanceof CorrectionEvent.Corrected) {
-      RestrictedContent restricted = RestrictedContent.in(history);
-      fields.replaceAll(field -> restricted.labelled(entry.sequence(), field));
-    }
     return fields;
   }
 

@@ -66,6 +66,7 @@ public record CorrectedEntry(JournalEntry entry, List<JournalEntry> history) {
   /** Describes each correction. */
   List<String> describeCorrections(Framework framework) {
     return corrections().stream()
+        .filter(correction -> !correction.isRedaction())
         .map(correction -> describeCorrections(correction, framework))
         .toList();
   }
