@@ -67,12 +67,11 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
   }
 
   private static FamilyMember corrected(FamilyMember then, FamilyMember now) {
+    Value missing = now.nameErased() ? new Value.Erased() : new Value.NotKnown();
     return then.with(
         SEARCHED_BY.stream()
             .filter(then.details()::containsKey)
-            .collect(
-                Collectors.toMap(
-                    id -> id, id -> now.details().getOrDefault(id, new Value.NotKnown()))));
+            .collect(Collectors.toMap(id -> id, id -> now.details().getOrDefault(id, missing))));
   }
 
   private Predicate<String> unsafeAddresses() {

@@ -163,6 +163,9 @@ public record Family(
       known.put(
           FamilyFields.OTHER_NAMES,
           new Value.Text(String.join("; ", names.subList(1, names.size()))));
+    } else if (facts.valuesOf(Meaning.SUBJECT_NAME).anyMatch(Value.Erased.class::isInstance)
+        && subject.name().isEmpty()) {
+      known.put(FamilyFields.NAME, new Value.Erased());
     }
     facts.dateOf(Meaning.SUBJECT_BIRTH).ifPresent(born -> known.put(FamilyFields.BORN, born));
     facts.dateOf(Meaning.SUBJECT_DEATH).ifPresent(day -> known.put(FamilyFields.DIED_ON, day));
@@ -329,7 +332,7 @@ public record Family(
   private static FamilyMember only(FamilyMember member, Set<String> kept) {
     Map<String, Value> details = new HashMap<>(member.details());
     details.keySet().retainAll(kept);
-    return new FamilyMember(member.id(), details);
+    return new FamilyMember(member.id(), details, member.nameErased());
   }
 
   /** Returns the subject, then the relatives. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Plural;
@@ -21,7 +22,7 @@ import org.candour.domain.time.PartialDate;
  *
  * @param details the known details by {@link FamilyFields} id; unknown and erased ones are dropped
  */
-public record FamilyMember(String id, Map<String, Value> details) {
+public record FamilyMember(String id, Map<String, Value> details, boolean nameErased) {
   private static final int ADULT_AGE = 18;
   private static final Set<String> TITLES =
       Set.of("mr", "mrs", "ms", "miss", "mx", "dr", "adult", "baby", "child");
@@ -40,6 +41,11 @@ public record FamilyMember(String id, Map<String, Value> details) {
     details = Map.copyOf(known);
   }
 
+  /** Creates a member from their details as recorded. */
+  public FamilyMember(String id, Map<String, Value> details) {
+    this(id, details, new Facts(details).of(FamilyFields.NAME).open() instanceof Value.Erased);
+  }
+
   private static boolean isKnown(Value value) {
     return !(value instanceof Value.NotKnown || value instanceof Value.Erased)
         && !value.displayText().isBlank();
@@ -49,7 +55,9 @@ public record FamilyMember(String id, Map<String, Value> details) {
   public FamilyMember with(Map<String, Value> changes) {
     Map<String, Value> all = new HashMap<>(details);
     all.putAll(changes);
-    return new FamilyMember(id, all);
+    return changes.containsKey(FamilyFields.NAME)
+        ? new FamilyMember(id, all)
+        : new FamilyMember(id, all, nameErased);
   }
 
   public boolean isSubject() {
@@ -62,7 +70,8 @@ public record FamilyMember(String id, Map<String, Value> details) {
 
   /** Returns the name, or a description if it is not known. */
   public String displayName() {
-    return name().orElse(isUnborn() ? "Unborn baby" : "Name not known");
+    String unnamed = nameErased ? "Name erased" : "Name not known";
+    return name().orElse(isUnborn() ? "Unborn baby" : unnamed);
   }
 
   /** Returns the first name, or the whole of a name such as "Mrs Reed" or "Child Rowan". */
