@@ -1689,7 +1689,7 @@ examples:
 # Confidentiality
 
   papers-for-those-who-attend:
-    name: Rapid Review papers are restricted to members of the meeting, their deputies and the Business Manager
+    name: Before the decision, Rapid Review papers are restricted to members of the meeting, their deputies and the Business Manager
     rules: [DU-M-03]
     review: child-rapid-review
     given: [{ at: 2026-03-02 10:00, refer: child-rapid-review }]

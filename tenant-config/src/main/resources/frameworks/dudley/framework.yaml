@@ -15,6 +15,7 @@ changes: >-
   The report takes the facts of the case from the referral.
   If the Independent Chair decides on other steps, the case stays open until they are taken.
   If the Chair does not endorse a rapid review's outcome, that is a challenge, which must be answered.
+  The Chair can read a rapid review's papers and report once there is an outcome to endorse, and so can its reviewer.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -2486,12 +2487,12 @@ papers:
     name: Rapid Review papers
     review: child-rapid-review
     rule: DU-M-03
-    says: Information shared for the meeting is strictly confidential and is only shared with those attending.
+    says: Information shared for the meeting is strictly confidential and is shared securely with those attending.
     cites: Framework, Documentation
     level: refuse
-    assumed: Those attending are the members and their deputies. The Business Unit can also see the papers because it prepares them, and each agency can see its own return.
+    assumed: Those attending are the members and their deputies. The Business Unit can also see the papers because it prepares them, and each agency can see its own return. The Independent Chair can see them in order to endorse the outcome. So can the reviewer, because they inform the practice review.
     drawn from: [referral, scoping-returned]
-    seen by: [{ who: rapid-review-meeting }, { who: business-manager }]
+    seen by: [{ who: rapid-review-meeting }, { who: business-manager }, { who: partnership-chair, after: rapid-review }, { who: practice-reviewer }]
   practice-review-report:
     name: Practice review report
     review: child-rapid-review

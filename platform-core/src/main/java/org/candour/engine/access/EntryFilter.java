@@ -46,6 +46,7 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.StepStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Applies each entry's {@link Audience} to one reader of a case. */
@@ -179,15 +180,28 @@ final class EntryFilter {
   private Disclosure commission(CommissionEvent event, boolean reads) {
     if (!reader.isReviewer(event.review())) {
       boolean appoints = reader.audits() || reader.appointsReviewer(event.review());
-      if (reads && !appoints && event instanceof CommissionEvent.ReviewerRemoved) {
-        return Disclosure.REDACTED;
+      if (reads) {
+        return appoints || !(event instanceof CommissionEvent.ReviewerRemoved)
+            ? Disclosure.WHOLE
+            : Disclosure.REDACTED;
       }
-      return Disclosure.wholeIf(reads || appoints);
+      if (!appoints || awaitsAppointment(event.review())) {
+        return Disclosure.wholeIf(appoints);
+      }
     }
     return event instanceof CommissionEvent.ReviewerAppointed
             || event instanceof CommissionEvent.ReviewerRemoved
         ? Disclosure.REDACTED
         : Disclosure.HIDDEN;
+  }
+
+  /** Someone who is not a full reader needs the quotes only while there is a choice to make. */
+  private boolean awaitsAppointment(String review) {
+    return assessment
+        .review(review)
+        .flatMap(found -> found.type().appointingStep().flatMap(step -> found.step(step.id())))
+        .filter(step -> step.state() == StepStatus.State.OPEN)
+        .isPresent();
   }
 
   /** Whether it belongs to a step that the quotes or the costs opened, and so may repeat them. */

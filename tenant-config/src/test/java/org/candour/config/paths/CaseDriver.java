@@ -18,6 +18,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Facts;
@@ -222,6 +223,13 @@ public final class CaseDriver {
         new CommissionEvent.CandidateRecorded(
             REVIEW, step.id(), step.answers().stream().map(Option::id).findFirst(), 0, answers);
     does(recorded);
+    appointments.add(
+        new Appointment(
+            new PersonId("reviewer"),
+            "",
+            new HoldsReviewRole(step.appoints().orElseThrow(), "commission-1"),
+            LONG_AGO,
+            Optional.empty()));
     return does(
         new Candidate(journal.size(), recorded)
             .appointment(step, false, "commission-1", Map.of())

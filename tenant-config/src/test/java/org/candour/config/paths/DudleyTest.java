@@ -15,6 +15,10 @@ import java.util.List;
 import java.util.Map;
 import org.candour.application.reporting.figures.FullReviews;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.access.ReportAccess;
+import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.summary.CaseSummariser;
@@ -154,5 +158,34 @@ class DudleyTest {
     all.put("immediate-danger", no());
     all.put("template-agreed", yes());
     return all;
+  }
+
+  @Test
+  void the_independent_chair_reads_the_papers_once_there_is_an_outcome_to_endorse() {
+    decide("2026-03-12", "cspr");
+
+    assertTrue(ReportAccess.canRead(seenBy("partnership-chair"), path.review()));
+  }
+
+  @Test
+  void
+      an_appointment_opens_the_papers_to_the_reviewer_and_closes_the_quotes_to_a_partners_contact() {
+    decide("2026-03-12", "cspr");
+    path.by("social-worker")
+        .attachesReport("template-to-panel")
+        .does(path.done("template-to-panel"));
+    path.by("business-manager").does(path.answers("national-panel", "endorses", Map.of()));
+    path.by("head-of-service").appointsReviewer();
+
+    assertTrue(ReportAccess.canRead(seenBy("reviewer"), path.review()));
+    assertThat(List.copyOf(seenBy("inspector").journal()).toString()).contains("Invented Reviewer");
+    assertThat(List.copyOf(seenBy("social-worker").journal()).toString())
+        .contains("ReviewerAppointed")
+        .doesNotContain("Invented Reviewer", "CostRecorded");
+  }
+
+  private VisibleCase seenBy(String person) {
+    return Engine.visibility(path.caseFile(), path.assessment(), new PersonId(person))
+        .of(path.assessment());
   }
 }
