@@ -53,6 +53,7 @@ import org.candour.engine.family.CasePeople;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
@@ -155,13 +156,19 @@ public record CaseCommandHandler(CommandContext context) {
     CaseUpdate update = new CaseUpdate(row.id(), all, entries, before, derived);
     CaseListeners.publish(context, update);
     boolean conflicted = conflictCarrier().afterChange(row, update);
-    return addressCarrier().follow(row.id(), all, entries) || conflicted
+    boolean restricted =
+        restrictionCarrier().follow(row.id(), journal.entries(), derived.caseFile().journal());
+    return addressCarrier().follow(row.id(), all, entries) || conflicted || restricted
         ? reloaded(row)
         : new UpdatedCase(row, all, derived.assessment(), head);
   }
 
   private ConflictCarrier conflictCarrier() {
     return new ConflictCarrier(ReferralSource.of(context.request()));
+  }
+
+  private RestrictionCarrier restrictionCarrier() {
+    return new RestrictionCarrier(ReferralSource.of(context.request()));
   }
 
   private UnsafeAddressCarrier addressCarrier() {
@@ -255,7 +262,8 @@ public record CaseCommandHandler(CommandContext context) {
       context.repository(MatterRepository.class).mark(context.partnership(), id);
     }
     boolean conflicted = conflicts.afterOpening(id, people, inherited);
-    return addressCarrier().follow(id, all, all) || conflicted
+    boolean restricted = restrictionCarrier().follow(id, List.of(), Journal.of(all));
+    return addressCarrier().follow(id, all, all) || conflicted || restricted
         ? reloaded(row)
         : new UpdatedCase(row, all, after.assessment(), head);
   }

@@ -387,7 +387,7 @@ public final class ConflictCarrier {
   }
 
   /** Narrows the search to the cases that can overlap, so that few have to be loaded. */
-  private List<CaseRow> sharingPartOfName(CasePeople people) {
+  List<CaseRow> sharingPartOfName(CasePeople people) {
     if (identifiers == null) {
       identifiers = in.data().cases().allIdentifiers();
     }
@@ -407,7 +407,7 @@ public final class ConflictCarrier {
         .toList();
   }
 
-  private CasePeople peopleIn(CaseRow row) {
+  CasePeople peopleIn(CaseRow row) {
     return ReferralMatcher.people(row.about(), in.data().cases().file(row));
   }
 
@@ -415,7 +415,7 @@ public final class ConflictCarrier {
     return in.data().cases().file(row(caseId));
   }
 
-  private CaseRow row(String caseId) {
+  CaseRow row(String caseId) {
     return in.tx().cases().byId(in.partnership(), caseId).orElseThrow();
   }
 

@@ -249,7 +249,7 @@ public record UnsafeAddressCarrier(
     return all.stream().filter(row -> found.contains(row.id())).toList();
   }
 
-  private void append(String caseId, List<JournalEvent> events) {
+  void append(String caseId, List<JournalEvent> events) {
     JournalSubject subject = JournalSubject.ofCase(caseId);
     ServiceEntries entries = new ServiceEntries(partnership, tx, data, now);
     entries.append(subject, caseId, data.journal(subject, caseId), events);

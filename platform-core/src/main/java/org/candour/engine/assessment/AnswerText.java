@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProtectionEvent.AnswerKey;
@@ -75,6 +76,11 @@ record AnswerText(AnswerKey answer, String cell, String text) {
     return words.isEmpty()
         ? new Span(0, 0)
         : new Span(words.get(0).start(), words.get(words.size() - 1).end());
+  }
+
+  /** Finds the words that another record protects. */
+  Stream<QuotedWords> quoting(RestrictedWords words) {
+    return words.in(text).stream().map(span -> quoting(span, RestrictedContent.ELSEWHERE));
   }
 
   QuotedWords quoting(Span span, AnswerKey source) {

@@ -42,7 +42,9 @@ public final class RestrictedContent {
   /** What follows a question's label wherever its restricted answer is read. */
   public static final String LABEL = " (restricted: do not quote or share)";
 
-  /** The source of what a sent report quotes from another record, which protects it. */
+  /**
+   * The source of what a sent report or related case quotes from another record, which protects it.
+   */
   public static final AnswerKey ELSEWHERE = new AnswerKey(0, "");
 
   private static final ReturnEvent.ReturnRestricted BY_ANOTHER_RECORD =
@@ -104,7 +106,7 @@ public final class RestrictedContent {
     return new RestrictedContent(byEntry, originals.source, Optional.of(sequence -> true));
   }
 
-  /** Returns the entries of a sent report that record what other records protect. */
+  /** Returns the entries that record what other records protect. */
   public static Stream<KnownEntry> protectedElsewhere(Journal report) {
     return report.stream().noneMatch(entry -> entry.event() instanceof ProtectionsRecorded)
         ? Stream.empty()
@@ -122,8 +124,18 @@ public final class RestrictedContent {
     RestrictedWords words = words();
     return AnswerText.in(entry).stream()
         .filter(text -> fields.test(text.answer().field()))
-        .flatMap(text -> words.in(text.text()).stream().map(span -> text.quoting(span, ELSEWHERE)))
+        .flatMap(text -> text.quoting(words))
         .toList();
+  }
+
+  /** Returns the sentences that are restricted here and can be sought in a related case. */
+  public RestrictedWords ownSentences() {
+    return exceptAddresses().except(BY_ANOTHER_RECORD::equals).words().distinctive();
+  }
+
+  /** Returns where this case, apart from its returns, repeats a related case's sentences. */
+  public List<QuotedWords> repeatsOf(RestrictedWords sentences) {
+    return sentences.isEmpty() ? List.of() : quoted().repeatsOf(sentences);
   }
 
   /** An agency keeps the use of a file that it sent itself. */

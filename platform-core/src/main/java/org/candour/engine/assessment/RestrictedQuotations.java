@@ -9,9 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.candour.domain.body.Actor;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Markup;
+import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
@@ -50,8 +51,8 @@ final class RestrictedQuotations {
     this.restricted = restricted;
     texts =
         journal.stream()
-            .filter(entry -> entry.event().attachedFile().isEmpty())
             .flatMap(entry -> AnswerText.in(entry).stream())
+            .filter(text -> !text.answer().field().equals(AttachedFile.HASH))
             .toList();
     firstRestricted =
         journal.stream()
@@ -68,27 +69,33 @@ final class RestrictedQuotations {
         .filter(quoted -> restricted.test(quoted.source()) || addresses.contains(quoted.source()))
         .forEach(quotations::add);
     List<AnswerText> left = texts.stream().filter(text -> isLeftByErasure(text.answer())).toList();
-    // What is left is also read in the original's place, whose recorded positions no longer apply.
-    List<AnswerText> replacing =
-        left.stream()
-            .filter(text -> valueOf(text.answer()).equals(valueOf(original(text.answer()))))
-            .toList();
-    replacing.forEach(
-        text -> quotations.removeIf(quoted -> quoted.answer().equals(original(text.answer()))));
+    // What is left is also read in place of earlier wordings, whose positions no longer apply.
+    left.stream()
+        .flatMap(this::replacedBy)
+        .forEach(earlier -> quotations.removeIf(quoted -> quoted.answer().equals(earlier)));
     left.forEach(this::followErasure);
-    for (AnswerText text : replacing) {
+    for (AnswerText text : left) {
       for (QuotedWords quoted : quotationsIn(text)) {
-        quotations.add(
-            new QuotedWords(
-                original(text.answer()),
-                quoted.cell(),
-                quoted.from(),
-                quoted.to(),
-                quoted.source()));
+        replacedBy(text)
+            .map(
+                key ->
+                    new QuotedWords(
+                        key, quoted.cell(), quoted.from(), quoted.to(), quoted.source()))
+            .forEach(quotations::add);
       }
     }
     collectSentences();
     findQuotations();
+  }
+
+  private Stream<AnswerKey> replacedBy(AnswerText left) {
+    AnswerKey original = original(left.answer());
+    return texts.stream()
+        .map(AnswerText::answer)
+        .filter(key -> key.field().equals(original.field()) && key.place() < left.answer().place())
+        .filter(
+            key -> original(key).equals(original) && valueOf(key).equals(valueOf(left.answer())))
+        .distinct();
   }
 
   private Optional<Value> valueOf(AnswerKey answer) {
@@ -126,7 +133,9 @@ final class RestrictedQuotations {
     Map<String, RestrictedWords> byAddress = new HashMap<>();
     List<WordIndex> open =
         texts.stream()
-            .filter(text -> !restricted.test(text.answer()) && isOwnAccount(text.answer()))
+            .filter(
+                text ->
+                    !restricted.test(text.answer()) && isOwnAccount(text.answer(), firstRestricted))
             .map(text -> new WordIndex(text.text()))
             .toList();
     for (AnswerText text : texts) {
@@ -162,7 +171,8 @@ final class RestrictedQuotations {
     held.forEach(
         sentences -> bySource.computeIfAbsent(sentences.source(), source -> words(source::equals)));
     for (AnswerText text : bySource.isEmpty() ? List.<AnswerText>of() : texts) {
-      boolean mayQuote = !restricted.test(text.answer()) && !isOwnAccount(text.answer());
+      boolean mayQuote =
+          !restricted.test(text.answer()) && !isOwnAccount(text.answer(), firstRestricted);
       if ((mayQuote || !addresses.isEmpty()) && !isAddress(text.answer())) {
         ApparentText apparent = new ApparentText(text.text());
         WordIndex index = new WordIndex(apparent.text());
@@ -179,7 +189,7 @@ final class RestrictedQuotations {
   }
 
   /** A return, or a referral that came first, says what its author knew independently. */
-  private boolean isOwnAccount(AnswerKey answer) {
+  private boolean isOwnAccount(AnswerKey answer, long referredBefore) {
     long place = (isLeftByErasure(answer) ? original(answer) : answer).place();
     return journal
         .find(place)
@@ -188,19 +198,13 @@ final class RestrictedQuotations {
             event ->
                 ((event instanceof ReviewEvent.ReviewOpened
                             || event instanceof FurtherReferralEvent)
-                        && place < firstRestricted)
+                        && place < referredBefore)
                     || (event instanceof ProgressEvent.StepDone done && done.agency().isPresent()))
         .isPresent();
   }
 
   private boolean isLeftByErasure(AnswerKey answer) {
-    return journal
-        .find(answer.place())
-        .filter(
-            known ->
-                known.event() instanceof CorrectionEvent.Corrected
-                    && known.entry().metadata().by().equals(Actor.SERVICE))
-        .isPresent();
+    return journal.find(answer.place()).filter(known -> known.entry().isRedaction()).isPresent();
   }
 
   private AnswerKey original(AnswerKey answer) {
@@ -213,6 +217,13 @@ final class RestrictedQuotations {
 
   private List<QuotedWords> quotationsIn(AnswerText text) {
     return quotations.stream().filter(text::holds).toList();
+  }
+
+  List<QuotedWords> repeatsOf(RestrictedWords words) {
+    return texts.stream()
+        .filter(text -> !restricted.test(text.answer()) && !isOwnAccount(text.answer(), 0))
+        .flatMap(text -> text.quoting(words))
+        .toList();
   }
 
   List<QuotedWords> all() {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Placeholders;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Markup;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.matching.ApparentText;
 import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.matching.WordIndex;
@@ -109,6 +110,20 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
   private static Set<String> joined(
       List<RestrictedWords> parts, Function<RestrictedWords, Set<String>> kind) {
     return parts.stream().map(kind).flatMap(Set::stream).collect(Collectors.toSet());
+  }
+
+  /** Returns a quick test of whether these entries hold any sentence of a set. */
+  public static Predicate<RestrictedWords> repeatedIn(List<JournalEntry> entries) {
+    WordIndex index =
+        new WordIndex(
+            new ApparentText(
+                    entries.stream()
+                        .flatMap(entry -> AnswerText.in(entry).stream())
+                        .map(AnswerText::text)
+                        .collect(Collectors.joining("\n")))
+                .text());
+    return sought ->
+        sought.sentences.stream().anyMatch(each -> !index.findPhrase(words(each)).isEmpty());
   }
 
   public boolean isEmpty() {

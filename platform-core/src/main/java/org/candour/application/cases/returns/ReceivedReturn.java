@@ -26,6 +26,7 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.text.FrameworkNames;
@@ -196,7 +197,12 @@ public record ReceivedReturn(
                     answer.events().isEmpty()
                         ? AnswerPassages.of(answer.label(), answer.text())
                         : List.of(answer.table())));
-    shareable.files().forEach(file -> passages.add(new Passage.Answer("Attached", file.name())));
+    RestrictedWords restricted = RestrictedContent.in(view.history()).words();
+    shareable
+        .files()
+        .forEach(
+            file ->
+                passages.add(new Passage.Answer("Attached", restricted.withholdFrom(file.name()))));
     return new GeneratedPaper(
         "Return from " + agencyName() + ", " + view.reference(), "OFFICIAL-SENSITIVE", passages);
   }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredValue;
-import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryContent;
@@ -47,20 +46,25 @@ public final class JournalReader {
     List<JournalEntry> entries = new ArrayList<>(sealed.size());
     for (JournalEntry stored : sealed) {
       JournalEntry entry = withPersonalValues(stored, open);
-      if (entry.event() instanceof CorrectionEvent.Corrected redaction
-          && entry.metadata().by().equals(Actor.SERVICE)) {
+      if (entry.event() instanceof CorrectionEvent.Corrected redaction && entry.isRedaction()) {
         entries.replaceAll(
-            earlier ->
-                earlier.sequence() == redaction.place() ? redacted(earlier, redaction) : earlier);
+            earlier -> givesAnswer(earlier, redaction) ? redacted(earlier, redaction) : earlier);
       }
       entries.add(entry);
     }
     return List.copyOf(entries);
   }
 
+  private static boolean givesAnswer(JournalEntry entry, CorrectionEvent.Corrected redaction) {
+    return entry.sequence() == redaction.place()
+        || (entry.event() instanceof CorrectionEvent.Corrected correction
+            && correction.place() == redaction.place()
+            && correction.field().equals(redaction.field()));
+  }
+
   /**
-   * What is left of a redacted text takes the erased original's place, also in views of an earlier
-   * time.
+   * What is left of a redacted text takes the place of the erased original and of its erased
+   * corrections, so that a view of an earlier time has it too.
    */
   private static JournalEntry redacted(JournalEntry entry, CorrectionEvent.Corrected redaction) {
     Value left = redaction.answers().getOrDefault(redaction.field(), new Value.Erased()).open();

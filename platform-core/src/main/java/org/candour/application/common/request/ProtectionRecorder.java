@@ -1,5 +1,6 @@
 package org.candour.application.common.request;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,11 +40,31 @@ public record ProtectionRecorder(Store.Tx tx, PartnershipData data) {
   public List<JournalEntry> follow(List<JournalEntry> journal, List<JournalEntry> added) {
     Journal after = Journal.of(journal).plus(added);
     boolean erases = added.stream().anyMatch(entry -> entry.event() instanceof ErasureEvent);
-    return unrecorded(Journal.of(journal), after)
+    List<JournalEntry> entries = new ArrayList<>(added);
+    Stream.concat(
+            unrecorded(Journal.of(journal), after).stream(), remainders(after, added).stream())
         .filter(event -> erases || !RollingUpgrade.refuses(ProtectionsRecorded.class, tx))
-        .map(event -> entryAfter(after.get(after.size() - 1), event))
-        .map(entry -> Stream.concat(added.stream(), Stream.of(entry)).toList())
-        .orElse(added);
+        .forEach(
+            event ->
+                entries.add(
+                    entryAfter(after.plus(entries.subList(added.size(), entries.size())), event)));
+    return entries;
+  }
+
+  /** What an erasure leaves of another record's sentence can no longer be matched with it. */
+  private static Optional<JournalEvent> remainders(Journal after, List<JournalEntry> added) {
+    List<QuotedWords> left =
+        added.stream()
+            .filter(JournalEntry::isRedaction)
+            .flatMap(
+                entry ->
+                    RestrictedContent.in(after).quotations().stream()
+                        .filter(quoted -> quoted.answer().place() == entry.sequence()))
+            .filter(quoted -> quoted.source().equals(RestrictedContent.ELSEWHERE))
+            .toList();
+    return left.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ProtectionsRecorded(left, List.of(), List.of()));
   }
 
   /** Returns the record that a case lacks, because an earlier release wrote it. */
@@ -93,13 +114,11 @@ public record ProtectionRecorder(Store.Tx tx, PartnershipData data) {
     return recorded.containsAll(addresses)
         ? journal
         : journal.plus(
-            List.of(
-                entryAfter(
-                    journal.get(journal.size() - 1),
-                    new ProtectionsRecorded(List.of(), List.of(), addresses))));
+            List.of(entryAfter(journal, new ProtectionsRecorded(List.of(), List.of(), addresses))));
   }
 
-  private static JournalEntry entryAfter(JournalEntry last, JournalEvent event) {
+  private static JournalEntry entryAfter(Journal journal, JournalEvent event) {
+    JournalEntry last = journal.get(journal.size() - 1);
     EntryMetadata cause = last.metadata();
     EntryMetadata metadata =
         new EntryMetadata(

@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.ConflictCarrier;
+import org.candour.application.cases.RestrictionCarrier;
 import org.candour.application.cases.UnsafeAddressCarrier;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.referral.ReferralSource;
@@ -56,7 +57,9 @@ record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource c
       return 0; // it is read-only, and an erasure records them first
     }
     ServiceEntries entries = new ServiceEntries(partnership, tx, data, now);
-    ConflictCarrier conflicts = new ConflictCarrier(new ReferralSource(partnership, tx, data, now));
+    ReferralSource source = new ReferralSource(partnership, tx, data, now);
+    ConflictCarrier conflicts = new ConflictCarrier(source);
+    RestrictionCarrier restrictions = new RestrictionCarrier(source);
     List<StoredCase> cases = data.cases().inBatches(rows);
     for (int i = 0; i < rows.size(); i++) {
       CaseRow row = rows.get(i);
@@ -75,6 +78,7 @@ record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource c
         new UnsafeAddressCarrier(partnership, tx, data, now)
             .follow(row.id(), caseFile.journal(), caseFile.journal());
       }
+      restrictions.follow(row.id(), List.of(), caseFile.journal());
       conflicts.backfill(row, caseFile);
     }
     rows.forEach(row -> tx.repository(DisclosureRepository.class).markProtected(partnership, row));

@@ -12,11 +12,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipInputStream;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.RestrictableReturn;
 import org.candour.application.SearchScenario;
@@ -25,6 +27,7 @@ import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.CorrectionCommand;
@@ -40,10 +43,12 @@ import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReleaseKind;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.RestrictedWords;
@@ -418,5 +423,116 @@ class RestrictedAnswersTest {
                 .returnChanges()
                 .execute(lead, council.reference(), lift, CommandOptions.now()))
         .isNotInstanceOf(Outcome.Done.class);
+  }
+
+  @Test
+  void stays_withheld_in_corrected_reasons_that_a_signed_report_keeps_without_an_erased_name(
+      TestStore db) {
+    sent(db);
+    council.restrict("intelligence");
+    at.onCase("manager", Commands.addRelative("Cosima Thackeray", "mother"));
+    long relative = council.seenBy("manager").history().size();
+    for (String chances : List.of("two", "three")) {
+      Value reasons = new Value.Text("Cosima Thackeray had " + chances + " visits. " + SECRET);
+      at.onCase("manager", new CorrectionCommand.Correct(decision(), "reasons", reasons));
+    }
+    at.signOff();
+    var later =
+        new ReportFixture(
+            new DecidedCase(council.at().minutes(90), council.reference(), at.decided().meeting()),
+            at.framework());
+
+    later.onCase("manager", Commands.erase(relative, "name", "In error."));
+
+    at = later;
+    assertThat(paper("manager"))
+        .contains("Signed off by", "Name erased")
+        .contains(Value.Erased.MARKER + " had three visits. " + RestrictedWords.MARKER + ".")
+        .doesNotContain("Thackeray", "neighbour", "fears");
+    CaseView view = at.caseView();
+    assertThat(view.history())
+        .map(entry -> view.formatter().of(entry).toString())
+        .anyMatch(entry -> entry.contains("Erased words were removed from"));
+  }
+
+  @Test
+  void is_withheld_in_a_case_of_the_same_family_until_the_restriction_is_lifted(TestStore db) {
+    sent(db);
+    var mother =
+        new FamilyCommand.AddRelative(
+            Map.of(
+                "name",
+                new Value.Text("Cosima Thackeray"),
+                "born",
+                new Value.Moment(new OnDate(LocalDate.of(1990, 1, 5)))));
+    at.onCase("manager", mother);
+    String sibling = referRepeating();
+    String unrelated = referRepeating();
+    council.at().onCase("manager", sibling, mother);
+
+    council.restrict("intelligence");
+
+    assertThat(shareable(sibling)).contains("We heard").doesNotContain(RESTRICTED);
+    assertThat(shareable(unrelated)).contains(SECRET);
+
+    council.restrict();
+    assertThat(shareable(sibling)).contains(SECRET);
+
+    council.restrict("intelligence", "events");
+    council
+        .at()
+        .onCase(
+            "manager", sibling, Commands.agreeAction(EVENT, "police", LocalDate.of(2026, 6, 1)));
+    eraseAnswer();
+    council.at().onCase("manager", sibling, Commands.addRelative("Ivo Lane", "father"));
+    assertThat(shareable(sibling)).doesNotContain(RESTRICTED);
+  }
+
+  @Test
+  void is_withheld_in_a_linked_case_even_once_a_name_in_it_is_erased_there(TestStore db) {
+    sent(db);
+    long returned = council.seenBy("manager").history().size();
+    String secret = "An arrest is planned for Ivo Lane next month.";
+    at.onCase(
+        "manager", new CorrectionCommand.Correct(returned, "intelligence", new Value.Text(secret)));
+    council.restrict("intelligence");
+    String other = council.at().refer("manager", Commands.refer("police", "A fall. " + secret));
+    council.at().onCase("manager", other, Commands.addRelative("Ivo Lane", "father"));
+    long relative = council.at().view("manager", other).history().size();
+
+    var link = new CaseLinkCommand.LinkCase(other, CaseLinkEvent.Relation.SAME_FAMILY);
+    done(
+        at.casework()
+            .caseLinks()
+            .execute(at.user("manager"), council.reference(), link, CommandOptions.now()));
+    assertThat(shareable(other)).contains("A fall.").doesNotContain("arrest");
+
+    council.at().onCase("manager", other, Commands.erase(relative, "name", "In error."));
+    assertThat(shareable(other)).contains("A fall.").doesNotContain("arrest", "next month");
+  }
+
+  private String referRepeating() {
+    return council.at().refer("manager", Commands.refer("police", "We heard this. " + SECRET));
+  }
+
+  private String shareable(String reference) {
+    return List.copyOf(council.at().view("manager", reference).withoutRestricted().history())
+        .toString();
+  }
+
+  @Test
+  void an_unsafe_address_is_left_out_of_a_printed_file_name(TestStore db) throws IOException {
+    sent(db);
+    council.attach(
+        new SearchScenario(at.decided().at(), council.reference(), at.decided().meeting())
+            .attachments(),
+        "Visit 3 Quince Lane OK1 2AB.txt",
+        OPEN.getBytes(StandardCharsets.UTF_8));
+
+    markUnsafe();
+
+    assertThat(shareable(council.reference()))
+        .contains("Visit " + RestrictedWords.MARKER + ".txt")
+        .doesNotContain("Quince");
   }
 }
