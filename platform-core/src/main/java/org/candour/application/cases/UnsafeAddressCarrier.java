@@ -268,7 +268,7 @@ public record UnsafeAddressCarrier(
     return tx.repository(DisclosureRepository.class);
   }
 
-  private void append(String caseId, List<JournalEvent> events) {
+  void append(String caseId, List<JournalEvent> events) {
     JournalSubject subject = JournalSubject.ofCase(caseId);
     ServiceEntries entries = new ServiceEntries(partnership, tx, data, now);
     entries.append(subject, caseId, data.journal(subject, caseId), events);
