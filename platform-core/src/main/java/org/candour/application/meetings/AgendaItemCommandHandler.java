@@ -69,7 +69,8 @@ record AgendaItemCommandHandler(
             status.startsAt(),
             Map.of());
     List<JournalEntry> inBody = work.accept(bodyFile, journal, listed);
-    PartnershipData.StoredJournal after = appendToBoth(row, planned, journal, inBody);
+    PartnershipData.StoredJournal after =
+        appendToBoth(row, caseJournal(row), planned, journal, inBody);
     work.tx()
         .meetings()
         .upsert(
@@ -96,14 +97,6 @@ record AgendaItemCommandHandler(
   }
 
   /** Appends to the case and to the body, in subject id order. */
-  private PartnershipData.StoredJournal appendToBoth(
-      CaseRow row,
-      JournalEvent inCase,
-      PartnershipData.StoredJournal journal,
-      List<JournalEntry> inBody) {
-    return appendToBoth(row, caseJournal(row), inCase, journal, inBody);
-  }
-
   private PartnershipData.StoredJournal appendToBoth(
       CaseRow row,
       PartnershipData.StoredJournal ofCase,

@@ -35,6 +35,11 @@ public record QuorumVerdict(
     return state != State.NOT_QUORATE;
   }
 
+  /** Describes who is needed to meet each unmet requirement. */
+  public List<String> missing() {
+    return needs().stream().filter(need -> !need.met()).map(QuorumRequirement::toMend).toList();
+  }
+
   /**
    * Returns the verdict when no seat holder is present, in which case nothing can be decided
    * whatever the quorum.

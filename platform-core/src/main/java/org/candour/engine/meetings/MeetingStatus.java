@@ -40,32 +40,17 @@ public record MeetingStatus(
 
   /** Returns a copy that hides how, and whether, these items were concluded. */
   public MeetingStatus withholding(Set<String> itemIds) {
-    return new MeetingStatus(
-        body,
-        bodyName,
-        meeting,
-        startsAt,
-        mode,
-        cancelled,
-        present,
-        left,
-        chair,
-        items.stream().map(i -> itemIds.contains(i.item()) ? i.withheld() : i).toList());
+    return with(items.stream().map(i -> itemIds.contains(i.item()) ? i.withheld() : i).toList());
   }
 
   /** Returns a copy with only these items. */
   public MeetingStatus only(Set<String> itemIds) {
+    return with(items.stream().filter(i -> itemIds.contains(i.item())).toList());
+  }
+
+  private MeetingStatus with(List<ItemStanding> shown) {
     return new MeetingStatus(
-        body,
-        bodyName,
-        meeting,
-        startsAt,
-        mode,
-        cancelled,
-        present,
-        left,
-        chair,
-        items.stream().filter(i -> itemIds.contains(i.item())).toList());
+        body, bodyName, meeting, startsAt, mode, cancelled, present, left, chair, shown);
   }
 
   /** Returns whether any attendance is recorded. */

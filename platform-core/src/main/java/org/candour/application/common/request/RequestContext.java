@@ -5,7 +5,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.domain.body.Body;
@@ -120,6 +122,17 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
   /** Returns the current name of a body, or its id if the framework in force does not define it. */
   public String bodyName(String body) {
     return data.history().on(today()).flatMap(f -> f.body(body)).map(Body::name).orElse(body);
+  }
+
+  /** Returns a meeting as lists show it. */
+  public ListRows.MeetingRow listed(MeetingRow row) {
+    return new ListRows.MeetingRow(
+        row.body(),
+        bodyName(row.body()),
+        row.meeting(),
+        row.starts(),
+        row.items(),
+        data.calendar().closed(LondonTime.dayOf(row.startsAt())));
   }
 
   /** A case that the caller has access to, in its current state. */

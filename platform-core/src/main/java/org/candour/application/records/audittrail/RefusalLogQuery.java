@@ -8,7 +8,6 @@ import org.candour.application.common.journal.RefusalEntry;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.JournalRepository;
-import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.RefusalRow;
 import org.candour.application.common.store.RequestRepository;
@@ -17,7 +16,6 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonNames;
-import org.candour.domain.time.LondonTime;
 
 /**
  * Lists a partnership's refused commands: the hash-chained ones, followed by older rows that
@@ -83,17 +81,7 @@ record RefusalLogQuery(RequestContext request) {
             .tx()
             .meetings()
             .find(request.partnership(), about.substring(0, slash), about.substring(slash + 1))
-            .map(this::meeting);
-  }
-
-  private ListRows.MeetingRow meeting(MeetingRow row) {
-    return new ListRows.MeetingRow(
-        row.body(),
-        request.bodyName(row.body()),
-        row.meeting(),
-        row.starts(),
-        row.items(),
-        request.data().calendar().closed(LondonTime.dayOf(row.startsAt())));
+            .map(request::listed);
   }
 
   /** Resolves a rule by its id, which is stable across versions. */

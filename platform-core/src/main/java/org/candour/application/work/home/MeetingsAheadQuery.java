@@ -13,7 +13,6 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
-import org.candour.application.common.store.MeetingRow;
 import org.candour.application.meetings.packs.PackRepository;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.domain.pathway.Owner;
@@ -44,18 +43,8 @@ record MeetingsAheadQuery(RequestContext request, AccessScope to) {
                         body ->
                             Stream.of(new Owner.OfBody(body, body), new Owner.ChairOf(body, body))
                                 .anyMatch(role -> role.isHeldBy(request.person(), today, seats))))
-        .map(this::row)
+        .map(request::listed)
         .toList();
-  }
-
-  private ListRows.MeetingRow row(MeetingRow meeting) {
-    return new ListRows.MeetingRow(
-        meeting.body(),
-        request.bodyName(meeting.body()),
-        meeting.meeting(),
-        meeting.starts(),
-        meeting.items(),
-        request.data().calendar().closed(LondonTime.dayOf(meeting.startsAt())));
   }
 
   HomeView.NextMeeting details(ListRows.MeetingRow meeting) {

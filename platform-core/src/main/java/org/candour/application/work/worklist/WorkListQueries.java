@@ -32,7 +32,6 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.tasks.TaskOwner;
 
 /**
@@ -412,15 +411,7 @@ public record WorkListQueries(RequestContext request) {
         .between(partnership(), to(), request.now().minus(BACK), request.now().plus(AHEAD))
         .stream()
         .filter(m -> !m.cancelled())
-        .map(
-            m ->
-                new ListRows.MeetingRow(
-                    m.body(),
-                    request.bodyName(m.body()),
-                    m.meeting(),
-                    m.starts(),
-                    m.items(),
-                    request.data().calendar().closed(LondonTime.dayOf(m.startsAt()))))
+        .map(request::listed)
         .toList();
   }
 }

@@ -93,11 +93,7 @@ public record QuorumCard(
   }
 
   private static String remedy(QuorumVerdict verdict) {
-    List<String> missing =
-        verdict.needs().stream()
-            .filter(need -> !need.met())
-            .map(QuorumRequirement::toMend)
-            .toList();
+    List<String> missing = verdict.missing();
     return missing.isEmpty()
         ? "No members are recorded as present."
         : "Add " + Sentence.and(missing) + ", or rebook.";
