@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.quorum.QuorumRequirement;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.validation.KnownEntry;
@@ -46,7 +45,7 @@ public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
   }
 
   private Instant timeOf(Optional<KnownEntry> taken) {
-    return taken.map(known -> known.happened().last()).orElseGet(this::lastArrival);
+    return taken.map(KnownEntry::latest).orElseGet(this::lastArrival);
   }
 
   private Instant lastArrival() {
@@ -63,15 +62,11 @@ public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
       Stream<KnownEntry> entries, Predicate<JournalEvent> matches) {
     return entries
         .filter(entry -> matches.test(entry.event()))
-        .max(Comparator.comparing(entry -> entry.happened().last()));
+        .max(Comparator.comparing(KnownEntry::latest));
   }
 
   private static String describe(QuorumVerdict verdict) {
-    List<String> missing =
-        verdict.needs().stream()
-            .filter(need -> !need.met())
-            .map(QuorumRequirement::toMend)
-            .toList();
+    List<String> missing = verdict.missing();
     return switch (verdict.state()) {
       case QUORATE -> "Quorate.";
       case NOT_SET -> "The policy sets no quorum.";

@@ -1,5 +1,6 @@
 package org.candour.engine.validation;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -101,6 +102,12 @@ public record KnownEntry(
     return !hasEffect()
         && !withdrawn
         && entry.verdict().marks().stream().noneMatch(m -> m.kind() == EntryFlag.Kind.BREACH);
+  }
+
+  /** Returns the last instant at which it can have happened, which is before it was recorded. */
+  public Instant latest() {
+    Instant recorded = entry.metadata().recorded();
+    return happened.last().isAfter(recorded) ? recorded : happened.last();
   }
 
   public long sequence() {

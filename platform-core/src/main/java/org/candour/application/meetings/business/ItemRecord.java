@@ -1,6 +1,5 @@
 package org.candour.application.meetings.business;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -106,9 +105,7 @@ record ItemRecord(BodyFile bodyFile, MeetingStatus meeting, BusinessItem item) {
 
   /** Compares the attendance as now known with the attendance that the vote relied on. */
   private boolean isUndermined(KnownEntry entry, MotionPut motion) {
-    Instant recorded = entry.entry().metadata().recorded();
-    Instant at = entry.happened().last().isAfter(recorded) ? recorded : entry.happened().last();
-    BusinessSitting corrected = BusinessSitting.of(bodyFile, meeting, item, at);
+    BusinessSitting corrected = BusinessSitting.of(bodyFile, meeting, item, entry.latest());
     return !people(corrected.sitting()).containsAll(people(motion.sitting()))
         && (!corrected.obstacles().isEmpty()
             || !corrected.count(motion.sitting().votes()).refused().isEmpty());

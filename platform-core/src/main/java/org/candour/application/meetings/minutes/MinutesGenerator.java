@@ -15,12 +15,14 @@ import org.candour.application.meetings.business.BusinessPassages;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.business.BusinessViewBuilder;
 import org.candour.document.write.pdf.Passage;
+import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
 import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.Engine;
@@ -136,7 +138,11 @@ record MinutesGenerator(
           .item(part.id())
           .ifPresent(item -> byItem.add(Map.entry(part.title(), quorum.of(item))));
     }
-    if (byItem.stream().map(Map.Entry::getValue).distinct().count() > 1) {
+    // An item that the reader cannot see still stops the claim being made for the whole meeting.
+    Stream<String> ofAll =
+        Stream.concat(
+            byItem.stream().map(Map.Entry::getValue), meeting.items().stream().map(quorum::of));
+    if (!byItem.isEmpty() && ofAll.distinct().count() > 1) {
       return byItem.stream()
           .map(item -> item.getKey() + ". " + item.getValue())
           .collect(Collectors.joining("\n"));
@@ -178,10 +184,14 @@ record MinutesGenerator(
     return lines.isEmpty() ? Optional.empty() : Optional.of(new Passage.Answer(heading, lines));
   }
 
-  private static String as(Attendee attendee) {
-    String capacity = attendee.as().displayText().replaceFirst("^an? ", "");
-    return Character.toUpperCase(capacity.charAt(0))
-        + capacity.substring(1)
+  static String as(Attendee attendee) {
+    boolean advises =
+        attendee.seat().isPresent()
+            && attendee.as() == AttendanceClass.MEMBER
+            && !attendee.terms().countsOrVotes();
+    return (advises
+            ? "Adviser"
+            : Sentence.capitalise(attendee.as().displayText().replaceFirst("^an? ", "")))
         + (attendee.mode() == MeetingMode.REMOTE ? ", online" : "");
   }
 

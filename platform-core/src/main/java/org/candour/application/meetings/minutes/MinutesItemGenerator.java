@@ -12,8 +12,8 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.Sitting;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.text.FormattedAnswer;
@@ -71,13 +71,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
     List<KnownEntry> decided =
         Journal.of(view.history()).asOf(of.knownAt().orElse(Instant.MAX)).known().stream()
             .filter(entry -> !entry.withdrawn())
-            .filter(
-                entry ->
-                    entry
-                        .event()
-                        .basedOnSitting()
-                        .filter(sitting -> isOf(item, sitting))
-                        .isPresent())
+            .filter(entry -> isOf(item, entry))
             .toList();
     decided.forEach(entry -> passages.addAll(passages(entry, view)));
     if (decided.isEmpty()) {
@@ -94,17 +88,16 @@ record MinutesItemGenerator(MinutesGenerator of) {
     return Stream.concat(
         of.bodyFile()
             .journal()
-            .active()
-            .filter(
-                k ->
-                    k.event() instanceof InterestDeclared interestDeclared
-                        && interestDeclared.item().equals(item.item()))
-            .map(k -> ((InterestDeclared) k.event()).person()),
+            .active(InterestDeclared.class)
+            .filter(interest -> interest.item().equals(item.item()))
+            .map(InterestDeclared::person),
         of.attended().stream().map(Attendee::person).filter(kept::contains));
   }
 
-  private boolean isOf(ItemStanding item, Sitting sitting) {
-    return sitting.meeting().equals(of.meeting().meeting()) && sitting.item().equals(item.item());
+  private boolean isOf(ItemStanding item, KnownEntry entry) {
+    return entry.event().basedOnSitting().stream()
+        .anyMatch(
+            sitting -> sitting.isOf(of.meeting().body(), of.meeting().meeting(), item.item()));
   }
 
   private static List<Passage> passages(KnownEntry known, CaseView view) {
@@ -115,13 +108,14 @@ record MinutesItemGenerator(MinutesGenerator of) {
                 new JournalEntry(
                     as.subject(), as.sequence(), as.metadata(), known.event(), as.verdict()));
     List<Passage> passages = new ArrayList<>();
-    passages.add(
-        new Passage.Answer(
-            formatted.title(),
-            String.join("\n", formatted.sentences())
-                + (known.hasEffect()
-                    ? ""
-                    : "\nThis was reported afterwards and has not taken effect.")));
+    List<String> sentences = new ArrayList<>(formatted.sentences());
+    if (!known.hasEffect()) {
+      sentences.add("This has not taken effect.");
+      as.verdict().marks().stream()
+          .filter(flag -> flag.kind() == EntryFlag.Kind.BREACH)
+          .forEach(flag -> sentences.add(flag.says()));
+    }
+    passages.add(new Passage.Answer(formatted.title(), String.join("\n", sentences)));
     List<List<String>> points = new ArrayList<>();
     for (FormattedAnswer answer : formatted.answers()) {
       if (SHORT_ANSWERS.contains(answer.answer())) {

@@ -10,13 +10,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
@@ -26,10 +29,14 @@ import org.candour.application.common.store.PersonRow;
 import org.candour.application.meetings.minutes.MinutesView.State;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.SeatTerms;
 import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingStatus;
@@ -153,6 +160,54 @@ class MinutesTest {
                     .orElseThrow()))
         .containsSubsequence("Absent", "inspector", "Quorum", "Not quorate. The meeting needed ")
         .containsIgnoringCase("police");
+  }
+
+  @Test
+  void do_not_let_a_later_arrival_make_a_reported_decision_quorate(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(at);
+    MeetingStatus booked = done(at.book(new AtInstant(PanelFixture.TEN), reference)).status();
+    String meeting = booked.meeting();
+    at.minutes(1).arrive(meeting, "director");
+    at.minutes(1).arrive(meeting, "inspector");
+    at.minutes(1).execute(meeting, new AttendanceCommand.TakeChair(new PersonId("director")));
+    at.minutes(10)
+        .execute(
+            meeting,
+            CommandOptions.now().reportedAt(new OnDate(booked.startsAt().day())),
+            new AgendaCommand.DecideItem(
+                booked.items().get(0).item(),
+                "review",
+                Map.of("reasons", new Value.Text("Serious.")),
+                List.of(),
+                Optional.empty()));
+    at.minutes(20).arrive(meeting, "nurse");
+
+    assertThat(
+            text(
+                new Fixture(new DecidedCase(at, reference, meeting), at.minutes(30))
+                    .seenBy("manager")))
+        .containsSubsequence(
+            "Quorum", "Not quorate. The meeting needed ", "has not taken effect", "Not quorate")
+        .doesNotContain("Quorate");
+  }
+
+  @Test
+  void call_a_member_who_neither_votes_nor_counts_an_adviser() {
+    Attendee adviser =
+        new Attendee(
+            new PersonId("hal"),
+            Optional.empty(),
+            Set.of(),
+            Set.of(),
+            Optional.of("legal"),
+            Set.of(),
+            AttendanceClass.MEMBER,
+            MeetingMode.REMOTE,
+            "Legal",
+            new SeatTerms("Legal", Optional.empty(), 1, false, false));
+
+    assertThat(MinutesGenerator.as(adviser)).isEqualTo("Adviser, online");
   }
 
   @Test
