@@ -36,9 +36,7 @@ record PackPreparer(
   /** Returns the parts that are not yet in any of the given packs. */
   static List<PackedPart> newParts(PackContent content, List<PackRow> packs) {
     Set<String> known = packs.stream().flatMap(PackRow::keys).collect(Collectors.toSet());
-    return content.parts().stream()
-        .filter(part -> !part.dispatch() && !known.contains(part.key()))
-        .toList();
+    return content.parts().stream().filter(part -> part.isNewAfter(known)).toList();
   }
 
   /** Returns the parts that the next pack to be sent will hold. */

@@ -167,6 +167,6 @@ record PackViewBuilder(
     String localKey = part.key().substring(part.caseId().length() + 1);
     return localKey.startsWith("paper/")
         ? localKey.substring(0, localKey.lastIndexOf('/'))
-        : localKey.replaceFirst("^(\\d+)\\.\\d+$", "$1");
+        : localKey.replaceFirst("^(\\d+)\\..+$", "$1");
   }
 }

@@ -2,6 +2,7 @@ package org.candour.application.meetings.packs;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.files.FileView;
 import org.candour.document.write.pdf.Passage;
 
@@ -31,9 +32,12 @@ record PackedPart(
     PRINTED,
     /** The original of a return whose answers are printed. */
     LINKED,
-    /** It only records that the pack was sent, so it is left out. */
-    DISPATCH
+    /** It records that the pack was sent, or only older packs have it, so it is left out. */
+    LEFT_OUT
   }
+
+  /** Ends the key of a whole referral. Older packs have room only for an extract, without this. */
+  static final String WHOLE = ".whole";
 
   /** The start of the variant of a return that lacks only its restricted answers. */
   static final String WITHOUT_RESTRICTED = "without ";
@@ -64,8 +68,9 @@ record PackedPart(
     return new PackedPart(key, caseId, group, title, from, variant, passages, file, other);
   }
 
-  boolean dispatch() {
-    return use == Use.DISPATCH;
+  /** Whether a new pack needs it, after packs that have these keys. */
+  boolean isNewAfter(Set<String> packed) {
+    return use != Use.LEFT_OUT && !packed.contains(key) && !packed.contains(key.replace(WHOLE, ""));
   }
 
   /** Whether the front sheet may quote it, apart from any restricted answers. */

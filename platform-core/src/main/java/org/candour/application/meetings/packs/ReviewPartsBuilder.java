@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.ProgressEvent;
@@ -54,7 +55,7 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
         .flatMap(
             step ->
                 answered(step.id(), step.rule())
-                    .map(part -> sendsPack(step) ? part.usedAs(PackedPart.Use.DISPATCH) : part))
+                    .map(part -> sendsPack(step) ? part.usedAs(PackedPart.Use.LEFT_OUT) : part))
         .forEach(parts::add);
     new MergedChronology(snapshot).all().forEach(parts::add);
     Set<Long> transcribed = transcribedOriginals();
@@ -141,7 +142,7 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
                         .filter(agency -> source.referral().isEmpty())
                         .map(agencies::indexOf)
                         .orElse(Integer.MAX_VALUE)))
-        .map(this::answered)
+        .flatMap(this::parts)
         .filter(
             part ->
                 !part.passages().isEmpty()); // the audit trail already shows that the step was done
@@ -165,18 +166,44 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             .flatMap(Paper::merges));
   }
 
-  private PackedPart answered(PaperSource source) {
+  private Stream<PackedPart> parts(PaperSource source) {
+    return source.referral().isEmpty() || snapshot.view().assessment().matter().isPresent()
+        ? Stream.of(answered(source, false))
+        : Stream.of(
+            answered(source, true), answered(source, false).usedAs(PackedPart.Use.LEFT_OUT));
+  }
+
+  /** Returns a referral as its own page shows it. */
+  private static List<Passage> asSent(CaseReferral referral) {
+    List<Passage> passages = new ArrayList<>();
+    for (SentReferral.Part part : SentReferral.of(referral).namedParts()) {
+      passages.add(new Passage.Heading(part.title()));
+      part.answers()
+          .forEach(given -> passages.add(new Passage.Answer(given.label(), given.answer())));
+    }
+    return passages;
+  }
+
+  private PackedPart answered(PaperSource source, boolean wholeReferral) {
     boolean withdrawn = snapshot.takenBack().contains(source.sequence());
     List<Passage> passages = new ArrayList<>();
     if (withdrawn) {
       passages.add(new Passage.Words("This was withdrawn after the pack was created."));
     } else {
       source.outcome().ifPresent(outcome -> passages.add(new Passage.Words(outcome)));
-      source.lines().forEach(l -> passages.addAll(AnswerPassages.of(l.label(), l.text())));
+      if (wholeReferral) {
+        passages.addAll(asSent(source.referral().orElseThrow()));
+      } else {
+        source.lines().forEach(l -> passages.addAll(AnswerPassages.of(l.label(), l.text())));
+      }
       passages.addAll(blanksOfUpload(source));
     }
     String variant = withdrawn ? "back" : "";
-    if (!withdrawn && source.referral().filter(referral -> !referral.openedReview()).isPresent()) {
+    if (!withdrawn
+        && source
+            .referral()
+            .filter(referral -> wholeReferral || !referral.openedReview())
+            .isPresent()) {
       variant = PackedPart.COMPILED + ByteString.utf8(passages.toString()).sha256().hex();
     }
     List<String> withheld = withheldQuestions(source);
@@ -192,7 +219,8 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
         Long.toString(source.sequence())
             + Optional.ofNullable(snapshot.corrected().get(source.sequence()))
                 .map(at -> "." + at)
-                .orElse(""),
+                .orElse("")
+            + (wholeReferral ? PackedPart.WHOLE : ""),
         title(source),
         (isReturn(source) && !source.undated() ? receipt(source) : "")
             + source.when()

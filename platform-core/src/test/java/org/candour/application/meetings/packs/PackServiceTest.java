@@ -34,6 +34,7 @@ import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AttendanceCommand;
@@ -270,6 +271,43 @@ class PackServiceTest {
         .flatMap(section -> section.lines().stream())
         .map(line -> line.label() + ": " + line.text())
         .toList();
+  }
+
+  @Test
+  void prints_a_referral_as_its_page_shows_it(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    ground.makes();
+    List<SentReferral.Part> page =
+        SentReferral.of(ground.panel().view("manager", ground.reference()).referrals().all().get(0))
+            .namedParts();
+
+    assertThat(page).hasSizeGreaterThan(2);
+    assertThat(ground.part("manager", "The referral from").passages())
+        .filteredOn(Passage.Answer.class::isInstance)
+        .isEqualTo(
+            page.stream()
+                .flatMap(part -> part.answers().stream())
+                .map(answer -> new Passage.Answer(answer.label(), answer.answer()))
+                .toList());
+  }
+
+  @Test
+  void keeps_the_extract_of_a_referral_for_which_its_pages_were_laid_out(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    ground.makes();
+    String subject = ground.panel().view("manager", ground.reference()).id();
+    db.get(
+        tx -> {
+          PackRepository packs = tx.repository(PackRepository.class);
+          PackRow row = packs.of(db.here(), subject, ground.of().about()).get(0);
+          String layout = row.layout().orElseThrow().utf8().replace(".whole", "");
+          packs.restart(db.here(), row);
+          return packs.saveLayout(db.here(), row, ByteString.utf8(layout));
+        });
+
+    assertThat(ground.part("manager", "The referral from").passages().toString())
+        .contains("A fall.")
+        .doesNotContain("Referrer");
   }
 
   @Test
@@ -510,8 +548,8 @@ class PackServiceTest {
             "Ask about the fall.");
     assertEquals("Ask about the fall.", ground.part("nurse", "The referral").note());
     assertEquals("", ground.part("manager", "The referral").note());
-    String key = ground.part("manager", "The referral").key();
-    long sequence = Long.parseLong(key.substring(key.indexOf('/') + 1));
+    long sequence =
+        ground.panel().view("manager", ground.reference()).referrals().all().get(0).sequence();
     ground
         .panel()
         .onCase(
