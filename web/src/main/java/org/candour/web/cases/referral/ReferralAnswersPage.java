@@ -222,17 +222,8 @@ public record ReferralAnswersPage(
             notes(
                 outline,
                 step,
-                Set.of(
-                    FamilyFields.NAME,
-                    FamilyFields.BORN,
-                    ReferralPersonForm.HARM,
-                    ReferralPersonForm.INCIDENT)));
-    String incident = answers.getOrDefault(ReferralPersonForm.INCIDENT, "");
-    notes.add(
-        0,
-        joined(
-            answers.getOrDefault(ReferralPersonForm.HARM, incident.isEmpty() ? "" : "Incident"),
-            incident));
+                Set.of(FamilyFields.NAME, FamilyFields.BORN, ReferralPersonForm.HARM)));
+    notes.add(0, answers.getOrDefault(ReferralPersonForm.HARM, ""));
     return new Line(
         "",
         joined(
@@ -249,8 +240,7 @@ public record ReferralAnswersPage(
     return switch (control.role()) {
       case FamilyFields.NAME -> "Name not known";
       case FamilyFields.BORN -> "date of birth not known";
-      case ReferralPersonForm.HARM -> "Harm not known";
-      default -> "date not known";
+      default -> "Harm not known";
     };
   }
 

@@ -6,6 +6,7 @@ import static org.candour.web.PageEvents.day;
 import static org.candour.web.TestPageRenderer.formData;
 
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,14 +207,27 @@ class ReferralSectionsTest {
         .containsEntry("died", new Value.YesNo(false))
         .containsEntry("seriously-harmed", new Value.YesNo(true));
     assertThat(html(outline, "check"))
-        .contains(
-            "Walter Finch, born 1941",
-            "Seriously harmed, date not known",
-            "Susan, Elsie Barrow’s daughter")
+        .contains("Walter Finch, born 1941", "Seriously harmed", "Susan, Elsie Barrow’s daughter")
         .doesNotContain("no longer ask");
     assertThat(html(outline.with(outline.data().with("subject-harm", "neither")), "people-0"))
         .contains("remove the date of death")
         .doesNotContain("relative-1-name");
+  }
+
+  @Test
+  void the_check_page_does_not_give_the_date_of_the_incident_as_that_of_the_death() {
+    ReferralOutline outline = twoResidents();
+    String incident =
+        outline.controls(outline.stepOf("subject-harm").orElseThrow()).stream()
+            .filter(control -> control.role().equals(ReferralPersonForm.INCIDENT))
+            .findFirst()
+            .orElseThrow()
+            .name();
+
+    assertThat(
+            html(outline.with(outline.data().with(incident, LocalDate.of(2025, 10, 1))), "check"))
+        .contains("Died", ": 1 October 2025")
+        .doesNotContain("Died, 1 October");
   }
 
   @Test
