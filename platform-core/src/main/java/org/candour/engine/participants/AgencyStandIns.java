@@ -2,6 +2,7 @@ package org.candour.engine.participants;
 
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Post;
 import org.candour.domain.body.Register;
@@ -20,14 +21,23 @@ public record AgencyStandIns(Authority authority) {
 
   /** Returns the holders of the policy's contact post at this agency. */
   public Set<PersonId> contacts(String agency) {
+    return contacts()
+        .filter(appointment -> appointment.agency().equals(agency))
+        .map(Appointment::person)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  public Set<String> agenciesWithContacts() {
+    return contacts().map(Appointment::agency).collect(Collectors.toUnmodifiableSet());
+  }
+
+  private Stream<Appointment> contacts() {
     return authority.framework().stream()
         .flatMap(framework -> framework.posts().values().stream())
         .filter(Post::inEvery)
         .flatMap(
-            post -> authority.appointments().to(new HoldsPost(post.id()), authority.day()).stream())
-        .filter(appointment -> appointment.agency().equals(agency))
-        .map(Appointment::person)
-        .collect(Collectors.toUnmodifiableSet());
+            post ->
+                authority.appointments().to(new HoldsPost(post.id()), authority.day()).stream());
   }
 
   /**

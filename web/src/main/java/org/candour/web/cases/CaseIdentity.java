@@ -1,10 +1,7 @@
 package org.candour.web.cases;
 
-import java.time.LocalDate;
-import java.time.Period;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -13,10 +10,7 @@ import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.rule.Plural;
-import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.FamilyMember;
@@ -135,27 +129,13 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     }
   }
 
-  /** The age of a person who died is their age at death, if that is known. */
+  /** A limited reader may not know of a death, so is never given a present age. */
   private static String age(CaseView view) {
-    Facts facts = view.assessment().facts();
     FamilyMember subject = view.family().subjects().get(0);
-    boolean died = subject.hasDied();
-    Optional<LocalDate> on =
-        died
-            ? subject.diedOn().flatMap(Value::moment).map(EventTime::day)
-            : Optional.of(LondonTime.dayOf(view.assessment().about()));
-    return facts
-        .dayOf(Meaning.SUBJECT_BIRTH)
-        .flatMap(born -> on.map(day -> Period.between(born, day)))
-        .filter(age -> !age.isNegative())
-        .map(age -> (died ? " (aged " : " (age ") + describe(age) + ")")
+    return subject
+        .ageOn(LondonTime.dayOf(view.assessment().about()))
+        .filter(age -> subject.hasDied() || !view.isLimited())
+        .map(age -> (subject.hasDied() ? " (aged " : " (age ") + age + ")")
         .orElse("");
-  }
-
-  private static String describe(Period age) {
-    if (age.getYears() > 0) {
-      return Integer.toString(age.getYears());
-    }
-    return age.getMonths() > 0 ? Plural.count(age.getMonths(), "month") : "under 1 month";
   }
 }

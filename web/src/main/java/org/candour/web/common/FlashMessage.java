@@ -25,6 +25,8 @@ public enum FlashMessage {
   REFERRAL_ADDED("The referral has been added to this case, with any files."),
   REVIEW_TO_OPEN(
       "The referral has been added. The review that it asks for has not started, but its deadlines are already running. Open it now."),
+  WARNING_AND_REVIEW(
+      "The referral has been added. Add the person whom it warns about to the family now. Then open the review that it asks for, whose deadlines are already running."),
   WARNING_TO_ADD(
       "The referral has been added. It warns about someone who is not in the case yet. Add them to the family now, and select “Do not contact” if they must not be approached."),
   REFERRAL_DECLINED("Referral declined."),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.candour.deploy.RenderedPages.html;
 import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.doStep;
 import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Commands.withdrawEntry;
 import static org.candour.deploy.fixture.Values.choice;
@@ -54,6 +55,7 @@ import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Journal;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -443,6 +445,44 @@ reviews:
     assertThat(only.quotable(view.assessment().reviews().get(0).type()))
         .extracting(answer -> answer.value().displayText())
         .containsOnlyOnce("Eastshire", ACCOUNT);
+  }
+
+  @Test
+  void leads_to_a_new_review_from_its_receipt_if_none_is_under_way() {
+    desk.onCase(mo, reference, doStep("write"));
+    desk.waitDays(1);
+    AddReferralForm form = form(fromPolice(ACCOUNT, false));
+
+    assertThat(form.message(choices(form).with("unlisted", "yes")).name()).contains("REVIEW");
+    assertThat(submit(form, choices(form)).getLocation().getPath()).endsWith("/reviews/open");
+    CaseView view = view("mo");
+    var channel =
+        new AnotherReviewChannel(
+            view, desk.drafts, desk.casework.formDrafts(), desk.casework.cases());
+    FormData suggested =
+        ReferralJourney.formData(
+            channel
+                .suggestion(view.assessment().reviews().get(0).type(), "a")
+                .orElseThrow()
+                .fields());
+    assertThat(suggested.text("agency")).isEqualTo("police");
+    assertThat(suggested.fields())
+        .containsAllEntriesOf(FormData.empty().with("happened", LocalDate.of(2026, 6, 3)).fields());
+  }
+
+  @Test
+  void gives_no_present_age_to_a_reader_who_may_not_know_of_a_death() {
+    assertThat(CaseHeader.of(view("mo"), "").identity().toString()).contains("2019 (age 6)");
+    assertThat(CaseHeader.of(view("dee"), "").identity().toString())
+        .contains("10 June 2019")
+        .doesNotContain("(age");
+  }
+
+  @Test
+  void says_which_agencies_have_no_contact_to_read_it() {
+    var page = new ReceivedReferralPage(desk.view("mo", desk.sent(ACCOUNT)), List.of(), true);
+
+    assertThat(page.agencies().toString()).contains("Northshire Police (no contact)");
   }
 
   @Test

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.files.ReferralFileStore;
 import org.candour.application.common.lists.ListRows;
@@ -25,6 +26,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.participants.AgencyStandIns;
 
 /** Reads the public referrals that the caller can open. Any other seems not to exist. */
 public record PublicReferralReader(RequestContext request, ReferralAccess access) {
@@ -126,7 +128,8 @@ public record PublicReferralReader(RequestContext request, ReferralAccess access
         false,
         List.of(),
         false,
-        Optional.empty());
+        Optional.empty(),
+        Set.of());
   }
 
   private PublicReferralView view(PublicReferralRow row) {
@@ -156,7 +159,8 @@ public record PublicReferralReader(RequestContext request, ReferralAccess access
                         request, sent.orElseThrow(), found.people(), access.ownConflicts(row)))
             .orElse(List.of()),
         stranded,
-        referral.flatMap(found -> found.erasureRefusal(request)));
+        referral.flatMap(found -> found.erasureRefusal(request)),
+        new AgencyStandIns(request.authority()).agenciesWithContacts());
   }
 
   private SentReferral sent(PublicReferralRow row, PublicReferralRepository.Content content) {

@@ -2,6 +2,7 @@ package org.candour.application.cases.referral;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.referral.PublicReferralRow;
@@ -27,7 +28,8 @@ public record PublicReferralView(
     boolean unreached,
     List<ReferralMember> members,
     boolean stranded,
-    Optional<Reason> erasureRefusal) {
+    Optional<Reason> erasureRefusal,
+    Set<String> agenciesWithContacts) {
   /** Returns the members whom it seems to name, and for whom no conflict is recorded. */
   public List<ReferralMember> named() {
     return members.stream().filter(member -> member.named() && !member.conflicted()).toList();

@@ -1,5 +1,6 @@
 package org.candour.web.cases.referral;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,10 @@ import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicReferralCommand.ContactWarning;
 import org.candour.application.common.command.PublicReferralCommand.PersonChoice;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
+import org.candour.domain.time.PartialDate;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
@@ -228,18 +232,25 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
         .orElse(List.of());
   }
 
-  public boolean reportsDeath(Person person, FormData data) {
-    return person.member().hasDied()
-        && sameAs(person, data)
-            .filter(
-                held ->
-                    !held.hasDied()
-                        || person
-                            .member()
-                            .diedOn()
-                            .filter(day -> !held.diedOn().equals(Optional.of(day)))
-                            .isPresent())
-            .isPresent();
+  public String deathNotice(Person person, FormData data) {
+    return sameAs(person, data).map(held -> deathNotice(person, held)).orElse("");
+  }
+
+  /** Says what the referral adds to the case's record of a death, or that it contradicts it. */
+  static String deathNotice(Person person, FamilyMember held) {
+    PartialDate any = new PartialDate(LocalDate.MIN, LocalDate.MAX);
+    PartialDate given = person.member().diedOn().flatMap(Value::knownDay).orElse(any);
+    PartialDate known = held.diedOn().flatMap(Value::knownDay).orElse(any);
+    if (!person.member().hasDied()) {
+      return "";
+    } else if (!held.hasDied()) {
+      return "The referral says that " + person.name() + " has died, and the case does not.";
+    } else if (given.isBefore(known) || known.isBefore(given)) {
+      return "The referral and the case give different dates of death for " + person.name() + ".";
+    }
+    return given.first().isAfter(known.first()) || given.last().isBefore(known.last())
+        ? "The referral gives a fuller date of death for " + person.name() + "."
+        : "";
   }
 
   private Optional<FamilyMember> sameAs(Person person, FormData data) {
@@ -279,22 +290,24 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
     return data.is("unlisted", "yes");
   }
 
-  /** Whether it is for a review that must be held, and that the case does not have. */
+  /** Whether no review would consider it, or it is for one that must be held and is missing. */
   private boolean needsItsReview() {
     String type = sent.referral().type();
-    return sent.framework()
-            .pathway(type)
-            .filter(asked -> asked.concept().equals(ReviewConcepts.ALWAYS_HELD))
-            .isPresent()
-        && target.assessment().standingReviews().stream()
-            .noneMatch(review -> review.type().id().equals(type));
+    List<ReviewStatus> reviews = target.assessment().standingReviews();
+    return reviews.stream().allMatch(review -> review.ended().isPresent())
+        || (sent.framework()
+                .pathway(type)
+                .filter(asked -> asked.concept().equals(ReviewConcepts.ALWAYS_HELD))
+                .isPresent()
+            && reviews.stream().noneMatch(review -> review.type().id().equals(type)));
   }
 
   /** Returns the page that follows: the case, unless a person or a review has still to be added. */
   String next(FormData data) {
     return CaseHeader.url(target)
         + switch (message(data)) {
-          case WARNING_TO_ADD -> FamilyPermissions.canChange(target) ? "/family/add" : "";
+          case WARNING_TO_ADD, WARNING_AND_REVIEW ->
+              FamilyPermissions.canChange(target) ? "/family/add" : "";
           case REVIEW_TO_OPEN -> "/reviews/open";
           default -> "";
         };
@@ -302,7 +315,7 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
 
   FlashMessage message(FormData data) {
     if (warnsOfUnlisted(data)) {
-      return FlashMessage.WARNING_TO_ADD;
+      return needsItsReview() ? FlashMessage.WARNING_AND_REVIEW : FlashMessage.WARNING_TO_ADD;
     }
     return needsItsReview() ? FlashMessage.REVIEW_TO_OPEN : FlashMessage.REFERRAL_ADDED;
   }

@@ -22,6 +22,8 @@ import org.candour.application.people.auth.SavedForm;
 import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.ReviewEnding;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.proof.ByteString;
 import org.candour.web.cases.CaseHeader;
@@ -101,21 +103,34 @@ record AnotherReviewChannel(
   }
 
   /**
-   * A referral of this type that was added to the case gives its sender, date and details.
-   * Otherwise the case's own referrer is suggested. There is none while such a review is open, so
-   * that sending the form twice opens only one.
+   * A referral of this type that was added since the last such review gives its sender, date and
+   * details. Otherwise the case's own referrer is suggested. There is none while such a review is
+   * open, so that sending the form twice opens only one.
    */
   @Override
   public Optional<ReferralDraft> suggestion(ReviewType type, String id) {
     List<CaseReferral> referrals = view.referrals().all();
-    if (referrals.isEmpty()
-        || view.assessment().standingReviews().stream()
-            .anyMatch(review -> review.type().id().equals(type.id()))) {
+    List<Optional<ReviewEnding>> endings =
+        view.assessment().standingReviews().stream()
+            .filter(review -> review.type().id().equals(type.id()))
+            .map(ReviewStatus::ended)
+            .toList();
+    if (referrals.isEmpty() || endings.contains(Optional.empty())) {
       return Optional.empty();
     }
     Optional<CaseReferral> sent =
         referrals.stream()
             .filter(referral -> !referral.openedReview() && referral.type().equals(type.id()))
+            .filter(
+                referral ->
+                    endings.stream()
+                        .flatMap(Optional::stream)
+                        .noneMatch(
+                            ending ->
+                                ending
+                                    .when()
+                                    .start()
+                                    .isAfter(referral.entry().entry().metadata().recorded())))
             .findFirst();
     ReferralForm blank = ReferralForm.blank(type.id(), view.caller(), Optional.of(view));
     FormData data =

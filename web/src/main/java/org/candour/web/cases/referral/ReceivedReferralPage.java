@@ -54,9 +54,13 @@ public record ReceivedReferralPage(
   public List<Option> agencies() {
     return Stream.concat(
             referral.caller().framework().agencies().values().stream()
-                .map(agency -> new Option(agency.id(), agency.name())),
+                .map(agency -> new Option(agency.id(), agency.name() + contactNote(agency.id()))),
             Stream.of(ReferrerForm.UNLISTED))
         .toList();
+  }
+
+  private String contactNote(String agency) {
+    return referral.agenciesWithContacts().contains(agency) ? "" : " (no contact)";
   }
 
   public List<Option> declarable() {
