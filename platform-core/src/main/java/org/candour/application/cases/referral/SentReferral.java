@@ -84,6 +84,15 @@ public record SentReferral(
 
   /** Returns every answer as pages show them, with each person's under their name. */
   public List<Part> namedParts() {
+    return namedParts(true);
+  }
+
+  /** The same for a paper, which travels, and so has no details of the referrer or the family. */
+  public List<Part> partsToCirculate() {
+    return namedParts(false);
+  }
+
+  private List<Part> namedParts(boolean withDetails) {
     Map<String, Value> shared = new HashMap<>(referral.facts());
     Map<String, Value> own = new HashMap<>();
     for (Field fact : framework.facts().values()) {
@@ -108,6 +117,9 @@ public record SentReferral(
         subjects().isEmpty()
             ? List.of()
             : take(questions().stream().filter(field -> fields.isOwn(field.id())).toList(), asked);
+    if (!withDetails) {
+      Referrer.FIELDS.forEach(field -> asked.remove(field.id()));
+    }
     List<Part> parts = general(shared, asked);
     for (ReferredPerson person :
         people().stream().sorted(Comparator.comparing(each -> each.facts().isEmpty())).toList()) {
@@ -120,7 +132,7 @@ public record SentReferral(
               part(
                       title,
                       first ? FamilyFields.ofSubject() : FamilyFields.ofRelative(names),
-                      person.details())
+                      withDetails ? person.details() : Map.of())
                   .answers());
       answers.addAll(
           first ? 0 : answers.size(),

@@ -25,6 +25,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.referrals.CaseReferral;
@@ -173,13 +174,18 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             answered(source, true), answered(source, false).usedAs(PackedPart.Use.LEFT_OUT));
   }
 
-  /** Returns a referral as its own page shows it. */
-  private static List<Passage> asSent(CaseReferral referral) {
+  /** Returns a referral's answers under its page's headings, without any unsafe address. */
+  private List<Passage> asSent(CaseReferral referral) {
+    RestrictedWords unsafe =
+        RestrictedContent.in(snapshot.view().history()).words().onlyAddresses();
     List<Passage> passages = new ArrayList<>();
-    for (SentReferral.Part part : SentReferral.of(referral).namedParts()) {
+    for (SentReferral.Part part : SentReferral.of(referral).partsToCirculate()) {
       passages.add(new Passage.Heading(part.title()));
       part.answers()
-          .forEach(given -> passages.add(new Passage.Answer(given.label(), given.answer())));
+          .forEach(
+              given ->
+                  passages.add(
+                      new Passage.Answer(given.label(), unsafe.withholdFrom(given.answer()))));
     }
     return passages;
   }

@@ -274,14 +274,14 @@ class PackServiceTest {
   }
 
   @Test
-  void prints_a_referral_as_its_page_shows_it(TestStore db) {
+  void prints_a_referral_with_the_answers_that_became_case_details(TestStore db) {
     Fixture ground = Fixture.on(db);
     ground.makes();
     List<SentReferral.Part> page =
         SentReferral.of(ground.panel().view("manager", ground.reference()).referrals().all().get(0))
-            .namedParts();
+            .partsToCirculate();
 
-    assertThat(page).hasSizeGreaterThan(2);
+    assertThat(page).extracting(SentReferral.Part::title).contains("Case details");
     assertThat(ground.part("manager", "The referral from").passages())
         .filteredOn(Passage.Answer.class::isInstance)
         .isEqualTo(
