@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.application.common.command.StoredNames;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.CaseLoader;
+import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.StoredEntry;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.FamilyEvent;
@@ -23,7 +23,6 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.QuotedWords;
-import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.RestrictedWords;
@@ -111,26 +110,21 @@ public record RestrictionCarrier(ReferralSource in) {
     if (entries.stream().allMatch(entry -> entry.event().answers().isEmpty())) {
       return RestrictedWords.NONE;
     }
-    List<String> ids =
+    List<CaseRow> sources =
         in
             .tx()
-            .journals()
-            .ofKinds(
-                in.partnership(),
-                List.of(),
-                Set.of(StoredNames.of(ReturnEvent.ReturnRestricted.class)))
+            .repository(DisclosureRepository.class)
+            .marked(in.partnership(), CaseAccessProjection.RESTRICTED)
             .stream()
-            .map(StoredEntry::subject)
-            .filter(id -> !id.equals(caseId))
-            .distinct()
+            .filter(source -> !source.id().equals(caseId))
             .toList();
-    if (ids.isEmpty()) {
+    if (sources.isEmpty()) {
       return RestrictedWords.NONE;
     }
     Predicate<RestrictedWords> repeated = RestrictedWords.repeatedIn(entries);
     CaseLoader cases = in.data().cases();
     return RestrictedWords.union(
-        in.tx().cases().byIds(in.partnership(), ids).stream()
+        sources.stream()
             .filter(source -> repeated.test(cases.identifiersOf(source).restricted()))
             .filter(source -> areRelated(new ConflictCarrier(in).row(caseId), source))
             .map(source -> RestrictedContent.in(cases.file(source).journal()).ownSentences()));

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ServiceEntries;
+import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
@@ -91,7 +92,7 @@ public record UnsafeAddressCarrier(
       List<CaseRow> cases =
           isWarned(member, journal)
               ? records().everyRecord(partnership)
-              : records().withWarnings(partnership);
+              : records().marked(partnership, CaseAccessProjection.WARNED);
       for (CaseRow row : naming(person, cases)) {
         Journal theirs = data.cases().file(row).journal();
         for (FamilyMember same : people(row.id(), theirs)) {

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.domain.tenancy.PartnershipId;
@@ -25,13 +24,13 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
   }
 
   @Override
-  public List<CaseRow> withWarnings(PartnershipId partnership) {
+  public List<CaseRow> marked(PartnershipId partnership, String mark) {
     return sql.query(
         "select c.* from case_party q force index (case_party_party) straight_join review_case c"
             + " on c.partnership = q.partnership and c.id = q.case_id"
             + " where q.partnership = ? and q.party = ? order by q.case_id",
         SqlCaseRepository::row,
-        List.of(partnership, CaseAccessProjection.WARNED));
+        List.of(partnership, mark));
   }
 
   @Override

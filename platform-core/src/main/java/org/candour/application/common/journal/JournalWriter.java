@@ -36,7 +36,6 @@ import org.candour.engine.assessment.Assessment.WorkListItem;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
-import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.TaskOwner;
@@ -145,8 +144,7 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
     CaseFile caseFile = derived.caseFile();
     Parties parties = Engine.parties(caseFile, derived.assessment());
     return new CaseProjection(
-        CaseAccessProjection.of(
-            parties, Engine.access(caseFile), WarnedAddresses.everWarned(caseFile.journal())),
+        CaseAccessProjection.of(parties, Engine.access(caseFile), caseFile.journal()),
         due(derived.assessment()),
         derived.progress(),
         new ListingProjector(caseFile, derived.assessment()).project(parties));

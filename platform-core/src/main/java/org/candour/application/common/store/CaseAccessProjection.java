@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.Parties;
+import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.validation.Journal;
 
 /**
  * The access data of a case that list queries need.
@@ -27,6 +30,9 @@ public record CaseAccessProjection(
 
   /** The code of a row that marks a case in which someone has had a warning. It admits no one. */
   public static final String WARNED = "warned:";
+
+  /** The same for a case in which an agency has restricted an answer. */
+  public static final String RESTRICTED = "restricted:";
 
   public CaseAccessProjection {
     parties = List.copyOf(parties);
@@ -48,14 +54,17 @@ public record CaseAccessProjection(
     return READS + review + ":" + party;
   }
 
-  public static CaseAccessProjection of(Parties parties, AccessRecord record, boolean warned) {
+  public static CaseAccessProjection of(Parties parties, AccessRecord record, Journal journal) {
     Map<PersonId, Instant> waiting = new java.util.HashMap<>();
     record.waiting().forEach((person, request) -> waiting.put(person, request.asked().start()));
     Set<PartyRow> rows = new LinkedHashSet<>();
     parties.all().forEach(party -> rows.add(new PartyRow(party.code(), party.until())));
     rows.add(new PartyRow(READS, Optional.empty()));
-    if (warned) {
+    if (WarnedAddresses.everWarned(journal)) {
       rows.add(new PartyRow(WARNED, Optional.empty()));
+    }
+    if (journal.stream().anyMatch(entry -> entry.event() instanceof ReturnEvent.ReturnRestricted)) {
+      rows.add(new PartyRow(RESTRICTED, Optional.empty()));
     }
     parties
         .readers()

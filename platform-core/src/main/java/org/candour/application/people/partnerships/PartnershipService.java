@@ -62,8 +62,7 @@ public record PartnershipService(QueryRunner queries) {
    * and returns the number of projections built.
    */
   public int backfillCaseProjections(PartnershipId partnership) {
-    CaseAccessBackfill backfill =
-        new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock());
+    CaseAccessBackfill backfill = backfill();
     return backfill.backfillAccess(partnership)
         + backfill.backfillSubjects(partnership)
         + backfill.backfillProgress(partnership);
@@ -71,6 +70,7 @@ public record PartnershipService(QueryRunner queries) {
 
   /** Records the protections that stored cases lack, and returns how many cases it read. */
   public int backfillProtections(PartnershipId partnership) {
+    backfill().backfillListings(partnership); // marks the cases that have a protection to share
     return new ProtectionBackfill(
             queries.store().withLongTimeout(), queries.cache(), queries.clock())
         .run(partnership);
@@ -78,8 +78,7 @@ public record PartnershipService(QueryRunner queries) {
 
   /** Brings task lists into line with the people who have joined or left. */
   public void refreshTasks(PartnershipId partnership) {
-    new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock())
-        .refreshTasks(partnership);
+    backfill().refreshTasks(partnership);
   }
 
   /**
@@ -87,9 +86,13 @@ public record PartnershipService(QueryRunner queries) {
    * count.
    */
   public void backfillSummaries(PartnershipId partnership) {
-    CaseAccessBackfill backfill =
-        new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock());
+    CaseAccessBackfill backfill = backfill();
     backfill.backfillListings(partnership);
     backfill.backfillSummaries(partnership);
+  }
+
+  private CaseAccessBackfill backfill() {
+    return new CaseAccessBackfill(
+        queries.store().withLongTimeout(), queries.cache(), queries.clock());
   }
 }

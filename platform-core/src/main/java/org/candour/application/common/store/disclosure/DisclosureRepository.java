@@ -24,8 +24,8 @@ public interface DisclosureRepository {
   /** Returns every case and matter, without checking access. */
   List<CaseRow> everyRecord(PartnershipId partnership);
 
-  /** Returns the cases in which someone has had a warning, without checking access. */
-  List<CaseRow> withWarnings(PartnershipId partnership);
+  /** Returns the cases with a mark of {@code CaseAccessProjection}, without checking access. */
+  List<CaseRow> marked(PartnershipId partnership, String mark);
 
   /** Returns the cases and matters that have changed since {@link #markProtected}, if ever. */
   List<CaseRow> possiblyUnprotected(PartnershipId partnership);
