@@ -2402,7 +2402,7 @@ reviews:
       audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: partnership-chair, rule: DU-Q-01 }
       audit-answered:
         decision: Response to the audit report
-        task: Answer each recommendation in the audit report
+        task: Respond to the audit report
         done: Audit report answered
         who: dspp-executive
         after: [audit-submitted]

@@ -1787,7 +1787,7 @@ reviews:
       audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: partnership-scrutineer, rule: KE-Q-01 }
       audit-answered:
         decision: Response to the audit report
-        task: Answer each recommendation in the audit report
+        task: Respond to the audit report
         done: Audit report answered
         who: board-chair
         after: [audit-submitted]

@@ -4331,7 +4331,7 @@ reviews:
       audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: safeguarding-scrutineer, rule: MK-Q-01 }
       audit-answered:
         decision: Response to the audit report
-        task: Answer each recommendation in the audit report
+        task: Respond to the audit report
         done: Audit report answered
         who: mktsp
         after: [audit-submitted]
@@ -4359,7 +4359,7 @@ reviews:
       audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: safeguarding-scrutineer, rule: MK-Q-02 }
       audit-answered:
         decision: Response to the audit report
-        task: Answer each recommendation in the audit report
+        task: Respond to the audit report
         done: Audit report answered
         who: mktsp
         after: [audit-submitted]

@@ -1358,7 +1358,7 @@ reviews:
       audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: board-chair, rule: ST-Q-01 }
       audit-answered:
         decision: Response to the audit report
-        task: Answer each recommendation in the audit report
+        task: Respond to the audit report
         done: Audit report answered
         who: safeguarding-board
         after: [audit-submitted]

@@ -1458,7 +1458,7 @@ reviews:
       audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: independent-scrutineer, rule: NA-C-32 }
       audit-answered:
         decision: Response to the audit report
-        task: Answer each recommendation in the audit report
+        task: Respond to the audit report
         done: Audit report answered
         who: safeguarding-partners
         after: [audit-submitted]

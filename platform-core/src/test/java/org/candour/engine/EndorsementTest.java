@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,15 @@ class EndorsementTest {
 
     @Test
     void is_answered_before_a_new_decision_which_is_put_to_the_scrutineer_again() {
+      assertEquals(
+          List.of(
+              "Answer the challenge from "
+                  + challenged.step("scrutiny").step().owner().displayText()),
+          new CaseTasks(challenged.caseFile(), challenged.assessment())
+              .all().stream()
+                  .filter(task -> task.kind() == Task.Kind.ANSWER_CHALLENGE)
+                  .map(Task::name)
+                  .toList());
       assertMessages(
           challenged.by(PeopleFixtures.MANAGER).isRefused(decides("nothing", fullPanel())),
           "A challenge from the scrutineer needs a response.");

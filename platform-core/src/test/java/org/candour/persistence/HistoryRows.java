@@ -69,7 +69,13 @@ public final class HistoryRows {
             partnership,
             tx.cases().byId(partnership, caseId).orElseThrow(),
             new CaseSummary(
-                List.of(onTime(caseId)), Map.of(), false, false, Optional.empty(), List.of()));
+                List.of(onTime(caseId)),
+                Map.of(),
+                false,
+                false,
+                Optional.empty(),
+                List.of(),
+                Optional.empty()));
   }
 
   private static ReviewSummary onTime(String caseId) {

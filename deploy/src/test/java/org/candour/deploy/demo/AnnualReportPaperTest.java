@@ -338,7 +338,7 @@ class AnnualReportPaperTest {
             .flatMap(section -> section.tables().stream())
             .flatMap(table -> table.lines().stream())
             .toList();
-    return Stream.of("Received", "Open at the end", "After the limit")
+    return Stream.of("Received", "Open at the end", "Overdue, not yet done")
         .map(
             label ->
                 lines.stream()

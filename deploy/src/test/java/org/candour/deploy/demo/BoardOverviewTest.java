@@ -288,7 +288,8 @@ class BoardOverviewTest {
         .contains("Safeguarding Adult Review", "Scrutineer: awaited");
     assertThat(workbook.size()).isPositive();
     Function<String, Integer> rows =
-        state -> (int) log.entries().stream().filter(row -> row.fullReview().equals(state)).count();
+        state ->
+            (int) log.entries().stream().filter(row -> row.fullReview().startsWith(state)).count();
     assertThat(rows.apply("No")).isPositive();
     assertThat(log.totals())
         .contains(

@@ -17,21 +17,25 @@ import java.util.Set;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.DelayCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
+import org.candour.application.reporting.board.ReviewLog;
 import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateItem.Kind;
 import org.candour.application.reporting.late.LateItem.Standing;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
+import org.candour.application.reporting.late.LateTask;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.web.assurance.scrutiny.ScrutinyLatePage;
 import org.candour.web.reporting.board.LateTable;
@@ -80,6 +84,75 @@ class LateListTest {
         .map(LateItem::tasks)
         .isEqualTo(list.items().stream().map(LateItem::tasks).toList());
     assertThat(fixture.casework.late().list(user("mk-together", "nina-calloway"))).isEmpty();
+  }
+
+  @Test
+  void agrees_with_last_years_report_and_log_which_keep_a_case_that_is_then_passed_on() {
+    LocalDate later = LocalDate.of(2028, 4, 11);
+    advance(ChronoUnit.DAYS.between(TODAY, later));
+    LateList list = list(UNIT);
+    assertThat(list.items())
+        .map(LateItem::reference)
+        .noneMatch(reference -> reference.startsWith("DAUD"));
+    assertThat(list.ofKind(Kind.RECURRING_TASK))
+        .map(LateItem::id)
+        .containsOnlyOnce("rapid-review-audit");
+    String undecided =
+        list.ofKind(Kind.REVIEW).stream()
+            .filter(item -> item.title().equals("Rapid Review (child)"))
+            .findFirst()
+            .orElseThrow()
+            .reference();
+    fixture.onCase(
+        UNIT,
+        undecided,
+        new DelayCommand.StartDelay(
+            REVIEW,
+            DelayKind.INQUEST,
+            later.minusMonths(1),
+            later.plusDays(1),
+            "It has yet to sit."));
+    String report = annualReport();
+    assertThat(report)
+        .contains(
+            "of which 1 had missed the date set for completion",
+            "1 rapid review was delayed for an inquest",
+            "1 rapid review was still delayed");
+    assertThat(logged(FULL_REVIEW).fullReview())
+        .isEqualTo(
+            "Under way, was due "
+                + LondonTime.format(
+                    review(UNIT).tasks().stream()
+                        .filter(LateTask::ofReview)
+                        .findFirst()
+                        .flatMap(LateTask::first)
+                        .orElseThrow()));
+
+    for (String reference : List.of(undecided, FULL_REVIEW)) {
+      fixture.onCase(
+          UNIT, reference, new ReviewCommand.PassOn("Eastshire", Optional.empty(), later));
+    }
+
+    assertThat(annualReport()).isEqualTo(report);
+    assertThat(logged(undecided).cells())
+        .contains("Passed to another area on 11 April 2028", "Missed");
+  }
+
+  private String annualReport() {
+    return fixture.periodReport(UNIT, "annual-safeguarding-report", "2027-04").toString();
+  }
+
+  private ReviewLog.Entry logged(String reference) {
+    return fixture
+        .casework
+        .boardOverview()
+        .log(UNIT, Optional.of("2027-04"))
+        .orElseThrow()
+        .entries()
+        .stream()
+        .filter(entry -> entry.review().reference().equals(reference))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test

@@ -28,11 +28,15 @@ import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.cases.CaseAssessor;
 import org.candour.engine.challenges.Challenges;
+import org.candour.engine.progress.ClockSpan;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.validation.KnownEntry;
@@ -67,7 +71,7 @@ final class CaseDiary {
 
   void note(CaseState state, LocalDate today) {
     state.file().journal().stream().forEach(entry -> acts.putIfAbsent(entry.sequence(), today));
-    ReviewStatus review = state.assessment().reviews().get(0);
+    ReviewStatus review = asLed(state);
     Optional<ReviewOutcome> outcome = ReviewOutcome.of(review);
     // What was sent to an outside body stands, unless its entry is withdrawn.
     boolean sentBack =
@@ -97,8 +101,11 @@ final class CaseDiary {
             .filter(CaseDiary::isOutsideEndorsement)
             .isPresent();
     tallied.signedOff = signedOff(review);
-    tallied.closed = closed(review, today);
-    tallied.delays = review.delays();
+    Optional<LocalDate> passedOn = state.assessment().closure().flatMap(CaseClosure::passedOn);
+    tallied.passedOn = passedOn.orElse(TalliedReview.NEVER);
+    tallied.closed = Collections.min(List.of(closed(review, today), tallied.passedOn));
+    tallied.delays =
+        review.delays().stream().map(delay -> passedOn.map(delay::endedBy).orElse(delay)).toList();
     noteChoices(state, review);
     review.steps().stream()
         .filter(StepStatus::doneOutside)
@@ -252,8 +259,19 @@ final class CaseDiary {
 
   /** A deadline at the next meeting moves with that meeting, even once the case is over. */
   void followCalendar(CaseState state) {
-    ReviewStatus review = state.assessment().reviews().get(0);
+    ReviewStatus review = asLed(state);
     tallied.limitedBy(FirstLimit.of(review));
-    tallied.concerns = concerns(state, review);
+    tallied.clocks = () -> ClockSpan.of(review);
+    tallied.concerns = concerns(state, state.assessment().reviews().get(0));
+  }
+
+  /** A case that is passed on keeps the due dates that it had then. */
+  private static ReviewStatus asLed(CaseState state) {
+    Assessment now = state.assessment();
+    return now.closure()
+        .filter(closure -> !closure.isMistake())
+        .map(new CaseAssessor(state.file(), now.knownAt(), now.about())::reviewsBefore)
+        .orElse(now.reviews())
+        .get(0);
   }
 }

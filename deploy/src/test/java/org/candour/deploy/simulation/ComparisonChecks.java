@@ -108,6 +108,14 @@ record ComparisonChecks(World world, Reading reading) {
           reading.expectMedian(shown, Measure.REVIEWS_CONCLUDED, TalliedReview::concluded);
       case "Median days to publish" ->
           reading.expectMedian(shown, Measure.REVIEWS_PUBLISHED, review -> review.published);
+      case "Still overdue at the end" ->
+          reading.expectEqual(
+              heading,
+              shown,
+              reading
+                  .reviews(Measure.OPEN)
+                  .filter(review -> review.isOverdueOn(reading.end()))
+                  .count());
       case "Own limit" ->
           reading.expectLimit(shown, Measure.REFERRALS, Measure.ON_TIME, Measure.LATE);
       default ->

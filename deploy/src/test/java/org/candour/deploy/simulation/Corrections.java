@@ -101,7 +101,7 @@ record Corrections(Scene at) {
   boolean passOn() {
     LocalDate today = at.world().clock().today();
     at.execute(new ReviewCommand.PassOn("Eastshire", Optional.empty(), today));
-    tally().review(at.reference()).passedOn = today;
+    tally().note(CaseState.read(at.world(), at.reference()));
     return true;
   }
 

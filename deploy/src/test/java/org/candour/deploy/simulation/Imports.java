@@ -20,6 +20,7 @@ import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.history.HistoryContents;
 import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reporting.history.PastReviewView;
+import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.document.read.table.Cell;
 import org.candour.document.read.table.Row;
 import org.candour.document.read.table.Sheet;
@@ -30,8 +31,10 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.progress.ClockSpan;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.summary.ReviewSummary;
 
 /** Imports invented reviews and action plans, as the business unit would, and tallies each row. */
 final class Imports {
@@ -135,6 +138,42 @@ final class Imports {
               return FirstLimit.of(
                   newest, review.received, Optional.empty(), request.data().calendar());
             }));
+    review.clocks = () -> clocks(review);
+  }
+
+  /** Asks for the due dates of a review that has had its decision and nothing more. */
+  private List<ClockSpan> clocks(TalliedReview review) {
+    ReviewSummary decided =
+        new ReviewSummary(
+            "",
+            "",
+            "",
+            ReviewSummary.Kind.IMPORTED,
+            review.type.id(),
+            "",
+            "",
+            review.received,
+            review.outcome.map(
+                option ->
+                    new ReviewSummary.Decision(
+                        option.id(),
+                        "",
+                        Set.copyOf(option.concepts()),
+                        Optional.of(review.decided))),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of());
+    return world
+        .read(request -> new PastReviewSummariser(request.data()).deadlines(decided))
+        .stream()
+        .map(task -> task.timing().first())
+        .sorted()
+        .map(due -> new ClockSpan(due, Optional.empty()))
+        .toList();
   }
 
   private String save(String reference, TalliedReview review) {

@@ -37,24 +37,12 @@ record PaperChecks(World world, Reading reading) {
   private Stream<String> bars(String name) {
     return switch (name) {
       case "Timeliness" ->
-          Reading.frequencies(
-                  Stream.concat(
-                      reading.reviews(Measure.ON_TIME).map(review -> "On time"),
-                      reading.reviews(Measure.LATE).map(this::lateness)))
-              .entrySet()
-              .stream()
+          Reading.frequencies(reading.timeliness()).entrySet().stream()
               .map(each -> each.getKey() + " " + each.getValue());
       case "Actions completed" ->
           reading.actions().map(this::owner).distinct().flatMap(this::completedBy);
       default -> Stream.of("no such chart");
     };
-  }
-
-  private String lateness(TalliedReview review) {
-    if (!review.limitMet.isAfter(reading.end())) {
-      return "Done late";
-    }
-    return review.closed.isAfter(reading.end()) ? "Overdue, not yet done" : "Closed while overdue";
   }
 
   private Stream<String> completedBy(String owner) {

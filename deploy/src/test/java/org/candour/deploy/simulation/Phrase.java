@@ -23,7 +23,7 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
   static final List<Phrase> ALL =
       List.of(
           of("# referrals? received", Measure.REFERRALS),
-          of("# cases? passed to another area", Measure.PASSED_ON),
+          of("We passed # cases? to another area", Measure.PASSED_ON),
           of("# reviews? led by another area", Measure.CONTRIBUTIONS),
           of("received # referral", Measure.REFERRALS),
           of("and closed #", Measure.CLOSED),
@@ -64,9 +64,11 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
               Measure.DECISIONS),
           reviews(
               "\\d{4}, # (rapid reviews?|[^.\\d]*referrals?) (was|were) overdue",
-              (reading, review) ->
-                  review.limit.isBefore(reading.end()) && review.limitMet.isAfter(reading.end()),
-              Measure.OPEN),
+              (reading, review) -> review.isOverdueOn(reading.end()), Measure.OPEN),
+          reviews(
+              "of which # had missed the date",
+              (reading, review) -> review.missedBy(reading.end()).isPresent(),
+              Measure.REVIEWS_UNDER_WAY),
           reviews(
               "# ha(s|ve) since been withdrawn",
               (reading, review) -> review.isWithdrawn(),
@@ -113,9 +115,6 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
                       .flatMap(review -> review.declined.stream())
                       .filter(reading.period()::contains)
                       .count()),
-          counting(
-              "# reviews? \\w+ still delayed",
-              reading -> reading.delaysSince(reading.end().plusDays(1)).count()),
           counting(
               "typically publishes # day",
               reading ->

@@ -97,6 +97,20 @@ record Reading(
                     && !review.isWithdrawn());
   }
 
+  /** Returns how each referral that met or missed its first time limit stood at the end. */
+  Stream<String> timeliness() {
+    return Stream.concat(
+        reviews(Measure.ON_TIME).map(review -> "On time"),
+        reviews(Measure.LATE).map(this::lateness));
+  }
+
+  private String lateness(TalliedReview review) {
+    if (!review.limitMet.isAfter(end())) {
+      return "Done late";
+    }
+    return review.closed.isAfter(end()) ? "Overdue, not yet done" : "Closed while overdue";
+  }
+
   Stream<DelayKind> delays() {
     return delaysSince(period.first());
   }

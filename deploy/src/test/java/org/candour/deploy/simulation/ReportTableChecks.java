@@ -33,13 +33,47 @@ record ReportTableChecks(
   private static final Pattern SHARE = Pattern.compile("(\\d+ of \\d+) ");
 
   private static final List<Phrase> DELAYS =
-      Stream.of(DelayKind.values())
-          .map(
-              kind ->
-                  Phrase.counting(
-                      "(?i)# reviews? (was|were) " + kind.statusText() + "([,.]| and)",
-                      reading -> reading.delays().filter(kind::equals).count()))
+      Stream.concat(
+              Stream.of(DelayKind.values())
+                  .flatMap(
+                      kind ->
+                          delayed(
+                              kind.statusText() + "([,.]| and)",
+                              reading -> reading.delays().filter(kind::equals))),
+              delayed("still delayed", reading -> reading.delaysSince(reading.end().plusDays(1))))
           .toList();
+
+  /** Full reviews are counted first, and then the rest under their own name. */
+  private static Stream<Phrase> delayed(String state, Function<Reading, Stream<DelayKind>> delays) {
+    String end = " (was|were) " + state;
+    return Stream.of(true, false)
+        .map(
+            full ->
+                Phrase.counting(
+                    (full
+                            ? "(?i)# reviews?( and \\d+ [^.\\d]*?)?"
+                            : "(?i)# (rapid reviews?|[^.\\d]*referrals?)")
+                        + end,
+                    reading ->
+                        delays
+                            .apply(
+                                reading.of(
+                                    new Tally.Scope(
+                                        reading.scope().name(),
+                                        reading
+                                            .scope()
+                                            .reviews()
+                                            .and(
+                                                review ->
+                                                    review
+                                                        .filter(
+                                                            each ->
+                                                                each.wasFullOn(reading.end())
+                                                                    == full)
+                                                        .isPresent()),
+                                        reading.scope().actions())))
+                            .count()));
+  }
 
   void check() {
     String headline = table.headline().orElse("");
@@ -140,7 +174,7 @@ record ReportTableChecks(
   }
 
   private String timeliness(String headline) {
-    measures(Measure.ON_TIME, Measure.LATE);
+    counts(reading.timeliness());
     Map<String, Long> onTime = types(Measure.ON_TIME);
     return byType(
         headline,
@@ -243,9 +277,7 @@ record ReportTableChecks(
     if (states.isEmpty()) {
       return "";
     }
-    return (done == 0 ? "We agreed " : "We have completed " + done + " of ")
-        + states.size()
-        + " action";
+    return "We have completed " + done + " of " + states.size() + " action";
   }
 
   private void months(Measure measure, Function<TalliedReview, LocalDate> milestone) {

@@ -37,18 +37,14 @@ record ReviewLogChecks(Reading reading) {
           case "Reference", "Type", "Endorsement" -> null;
           case "Received" -> day(review.received);
           case "Decided" -> day(review.decided);
-          case "Outcome" ->
-              review
-                  .outcome
-                  .map(DecisionOption::label)
-                  .orElse(review.decided.equals(TalliedReview.NEVER) ? "" : "Not recorded");
+          case "Outcome" -> outcome(review);
           case "First time limit" -> limit(review, today);
           case "Signed off" -> day(review.signedOff);
           case "Published" ->
               review.isWithdrawn()
                   ? "Withdrawn on " + LondonTime.format(review.withdrawn)
                   : day(review.published);
-          case "Full review" -> review.isFull() ? progress(review) : "No";
+          case "Full review" -> review.isFull() ? progress(review, today) : "No";
           case "Delays" ->
               review.delays.stream().map(Delay::periodText).collect(Collectors.joining("; "));
           default -> "no such column";
@@ -73,9 +69,25 @@ record ReviewLogChecks(Reading reading) {
         + LondonTime.format(review.limit);
   }
 
-  private static String progress(TalliedReview review) {
+  private static String outcome(TalliedReview review) {
+    String decided =
+        review
+            .outcome
+            .map(DecisionOption::label)
+            .orElse(review.decided.equals(TalliedReview.NEVER) ? "" : "Not recorded");
+    return review.passedOn.equals(TalliedReview.NEVER)
+        ? decided
+        : (decided.isEmpty() ? "" : decided + ". ")
+            + "Passed to another area on "
+            + LondonTime.format(review.passedOn);
+  }
+
+  private static String progress(TalliedReview review, LocalDate today) {
     if (review.concluded().equals(TalliedReview.NEVER)) {
-      return review.closed.equals(TalliedReview.NEVER) ? "Under way" : "Ended unfinished";
+      return review.closed.equals(TalliedReview.NEVER)
+          ? "Under way"
+              + review.missedBy(today).map(day -> ", was due " + LondonTime.format(day)).orElse("")
+          : "Ended unfinished";
     }
     return "Concluded in "
         + ReportPeriod.containing(review.concluded(), Month.APRIL, ReportPeriod.YEAR).label();

@@ -10,12 +10,14 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.Delay;
+import org.candour.engine.progress.ClockSpan;
 import org.candour.engine.progress.FirstLimit;
 
 /**
@@ -45,6 +47,7 @@ final class TalliedReview {
   boolean acceptedAsComplete;
   String limitLength = "None";
   List<Delay> delays = List.of();
+  Supplier<List<ClockSpan>> clocks = List::of;
 
   /** The outcomes that were sent back, by the day on which another was chosen. */
   final NavigableMap<LocalDate, Optional<DecisionOption>> replaced = new TreeMap<>();
@@ -91,6 +94,24 @@ final class TalliedReview {
     return closed.isAfter(limit) ? Collections.max(List.of(limit.plusDays(1), received)) : NEVER;
   }
 
+  /** Returns the date for finishing the full review, if it had been missed by a day. */
+  Optional<LocalDate> missedBy(LocalDate day) {
+    return clocks.get().stream()
+        .filter(clock -> clock.stopped().orElse(NEVER).isAfter(day))
+        .map(ClockSpan::due)
+        .filter(begunBy(day)::isBefore)
+        .findFirst()
+        .filter(day::isAfter);
+  }
+
+  boolean wasFullOn(LocalDate day) {
+    return !decided.isAfter(day) && outcomeOn(day).filter(TalliedReview::leadsToReview).isPresent();
+  }
+
+  boolean isOverdueOn(LocalDate day) {
+    return limit.isBefore(day) && limitMet.isAfter(day);
+  }
+
   boolean isWithdrawn() {
     return !withdrawn.equals(NEVER);
   }
@@ -124,8 +145,8 @@ final class TalliedReview {
 
   /** Whether a measure counts it in a period that has run until {@code end}. */
   boolean counts(Measure measure, ReportPeriod period, LocalDate end) {
-    if (!passedOn.equals(NEVER)) {
-      return measure == Measure.PASSED_ON && period.contains(passedOn);
+    if (measure == Measure.PASSED_ON) {
+      return period.contains(passedOn);
     }
     if (type.isLedElsewhere()) {
       return measure == Measure.CONTRIBUTIONS && period.contains(received);
@@ -141,11 +162,7 @@ final class TalliedReview {
       case LATE ->
           Stream.of(limitMet, closed, end).allMatch(limit::isBefore)
               && period.contains(Collections.max(List.of(limit.plusDays(1), received)));
-      case REVIEWS_UNDER_WAY ->
-          outcomeOn(end).filter(TalliedReview::leadsToReview).isPresent()
-              && !decided.isAfter(end)
-              && concluded.isAfter(end)
-              && closed.isAfter(end);
+      case REVIEWS_UNDER_WAY -> wasFullOn(end) && concluded.isAfter(end) && closed.isAfter(end);
       case REVIEWS_CONCLUDED -> isFull() && period.contains(concluded);
       case REVIEWS_PUBLISHED -> isFull() && period.contains(published);
       case DEADLINE_MISSED, INQUORATE, DISSENT, OVERRIDDEN, EXTENDED ->

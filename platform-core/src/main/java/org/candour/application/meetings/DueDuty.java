@@ -2,6 +2,7 @@ package org.candour.application.meetings;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.Ids;
@@ -9,6 +10,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.DutyWork;
 
 /**
  * A recurring duty that is outstanding, whether or not anyone has it as a task.
@@ -30,6 +32,17 @@ public record DueDuty(RecurringDuty duty, DueDates dates) {
     return subjects.isEmpty()
         ? List.of()
         : request.tx().dueDates().ofBodies(request.partnership(), subjects);
+  }
+
+  /**
+   * Whether a matter of this type is the work under way for a deadline row, and so takes its date.
+   */
+  public static boolean isCarriedOut(
+      Framework framework, DueRow row, String type, Optional<DutyWork> work) {
+    return Optional.ofNullable(framework.duties().get(row.step()))
+            .flatMap(RecurringDuty::opens)
+            .equals(Optional.of(type))
+        && work.filter(begun -> begun.isUnderWayFor(LondonTime.lastDay(row.dueAt()))).isPresent();
   }
 
   /** Returns each duty that has one of these rows. */

@@ -81,6 +81,15 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     return RetentionValidator.erased(index.all()).map(left::erased).orElse(left);
   }
 
+  /**
+   * Returns the reviews as a closure found them, with the deadlines and delays that it released.
+   */
+  public List<ReviewStatus> reviewsBefore(CaseClosure closure) {
+    return new CaseAssessor(
+            caseFile, knownAt, Collections.min(List.of(about, closure.when().start())))
+        .reviewsInIsolation(new CaseJournalIndex(knownAt, caseFile));
+  }
+
   private List<ReviewStatus> reviewsInIsolation(CaseJournalIndex index) {
     return index.reviews().stream().flatMap(r -> review(index, r).stream()).toList();
   }

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.Months;
+import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -43,7 +43,9 @@ record ClockSelector(ReviewStatus review, Instant now) {
       List<Step> steps = clock.getValue();
       int until = Math.max(from, review.type().positionOf(steps.get(steps.size() - 1).id()) + 1);
       List<Step> covered = all.subList(from, until);
-      Optional<StepDeadline> deadline = deadline(steps);
+      List<StepStatus> statuses = review.statusesOf(steps);
+      Optional<StepDeadline> deadline =
+          statuses.stream().allMatch(StepStatus::isDone) ? Optional.empty() : deadline(statuses);
       if (deadline.isPresent()) {
         return Optional.of(clock(clock.getKey(), deadline.get(), covered));
       }
@@ -119,21 +121,37 @@ record ClockSelector(ReviewStatus review, Instant now) {
         && within.anchor() instanceof DeadlineAnchor.StepMet;
   }
 
-  /** Prefers a binding limit to a target. Empty if the clock has not started or has stopped. */
-  private Optional<StepDeadline> deadline(List<Step> steps) {
-    boolean running = false;
-    List<StepDeadline> dated = new ArrayList<>();
-    for (StepStatus status : review.statusesOf(steps)) {
-      running |= !status.isDone();
-      for (StepDeadline due : status.due()) {
-        if (due.calculation().isPresent() && due.dueBefore().isPresent() && span(due) >= 0) {
-          dated.add(due);
-        }
-      }
+  /** Prefers a binding limit to a target. Empty if the clock has not started. */
+  private static Optional<StepDeadline> deadline(List<StepStatus> steps) {
+    return steps.stream()
+        .flatMap(status -> status.due().stream())
+        .filter(
+            due -> due.calculation().isPresent() && due.dueBefore().isPresent() && span(due) >= 0)
+        .max(BINDING_THEN_LONGEST);
+  }
+
+  static List<ClockSpan> spans(ReviewStatus review) {
+    List<ClockSpan> spans = new ArrayList<>();
+    for (List<Step> clock : PathwayOutline.of(review.type()).clocks().values()) {
+      List<StepStatus> steps = review.statusesOf(clock);
+      LocalDate last =
+          steps.stream()
+              .flatMap(step -> step.met().stream())
+              .map(EventTime::day)
+              .max(Comparator.naturalOrder())
+              .orElse(review.ended().map(ReviewEnding::when).orElse(review.opened()).day());
+      Optional<LocalDate> stopped =
+          Optional.of(last).filter(day -> steps.stream().allMatch(StepStatus::isDone));
+      deadline(steps)
+          .map(ClockSelector::scale)
+          .filter(scale -> scale.unit() != StatutoryClock.Unit.WORKING_DAY)
+          .ifPresent(scale -> spans.add(new ClockSpan(scale.due(), stopped)));
     }
-    return running && !dated.isEmpty()
-        ? Optional.of(Collections.max(dated, BINDING_THEN_LONGEST))
-        : Optional.empty();
+    return spans;
+  }
+
+  private static ClockScale scale(StepDeadline deadline) {
+    return ClockScale.of(deadline.calculation().orElseThrow(), deadline.day().orElseThrow());
   }
 
   private static long span(StepDeadline due) {
@@ -142,8 +160,7 @@ record ClockSelector(ReviewStatus review, Instant now) {
   }
 
   private StatutoryClock clock(String caption, StepDeadline deadline, List<Step> covered) {
-    ClockScale scale =
-        ClockScale.of(deadline.calculation().orElseThrow(), deadline.day().orElseThrow());
+    ClockScale scale = scale(deadline);
     LocalDate today = LondonTime.dayOf(now);
     return new StatutoryClock(
         caption,

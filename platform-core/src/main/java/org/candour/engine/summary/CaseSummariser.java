@@ -25,8 +25,10 @@ import org.candour.engine.assessment.ReportSignOff;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.cases.CaseAssessor;
+import org.candour.engine.meetings.DutyWork;
 import org.candour.engine.participants.AccessRecord;
-import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.ClockSpan;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
@@ -65,7 +67,7 @@ public final class CaseSummariser {
         assessment.mistake().isPresent() ? List.of() : assessment.standingReviews();
     Map<String, ActionSummary> actions = plan.actions();
     return new CaseSummary(
-        reviews.stream().map(review -> summary(caseId, review, actions)).toList(),
+        reviews.stream().map(review -> summary(caseId, asLed(review), actions)).toList(),
         AccessRecord.of(caseFile.journal()).declared().entrySet().stream()
             .collect(Collectors.toMap(made -> made.getKey().value(), Map.Entry::getValue)),
         reviews.stream().anyMatch(ReviewStatus::hasBlindStepOutstanding),
@@ -76,7 +78,19 @@ public final class CaseSummariser {
             .flatMap(due -> due.dueBefore().stream())
             .filter(assessment.about()::isBefore)
             .min(Comparator.naturalOrder()),
-        new OwedTaskReader(assessment, entries).read(tasks));
+        new OwedTaskReader(assessment, entries).read(tasks),
+        DutyWork.of(assessment, entries.stream().map(KnownEntry::entry).toList())
+            .filter(DutyWork::underWay));
+  }
+
+  /** A case that was passed on owes nothing now, but was on time or late until then. */
+  private ReviewStatus asLed(ReviewStatus review) {
+    CaseAssessor assessor = new CaseAssessor(caseFile, assessment.knownAt(), assessment.about());
+    return assessment.closure().stream()
+        .flatMap(closure -> assessor.reviewsBefore(closure).stream())
+        .filter(led -> led.review().equals(review.review()))
+        .findFirst()
+        .orElse(review);
   }
 
   private ReviewSummary summary(
@@ -89,25 +103,25 @@ public final class CaseSummariser {
       ended = Optional.of(review.opened().day());
     }
     boolean hasReport = review.withoutReport().isEmpty();
-    ended = ended.filter(day -> hasReport);
-    ReviewSummary.Kind kind =
-        type.isMatter() ? ReviewSummary.Kind.MATTER : ReviewSummary.Kind.REVIEW;
-    Optional<LocalDate> passedOn = assessment.closure().flatMap(CaseClosure::passedOn);
-    if (passedOn.isPresent()) {
-      kind = ReviewSummary.Kind.PASSED_ON;
-      ended = passedOn.map(day -> Collections.max(List.of(day, review.opened().day())));
-    }
+    Optional<LocalDate> passedOn =
+        assessment
+            .closure()
+            .flatMap(CaseClosure::passedOn)
+            .map(day -> Collections.max(List.of(day, review.opened().day())));
+    ended =
+        Stream.concat(ended.filter(day -> hasReport).stream(), passedOn.stream())
+            .min(Comparator.naturalOrder());
     return new ReviewSummary(
         caseId,
         assessment.reference().orElse(""),
         review.review(),
-        kind,
+        type.isMatter() ? ReviewSummary.Kind.MATTER : ReviewSummary.Kind.REVIEW,
         type.id(),
         type.name(),
         review.settledEarlier(was -> Optional.of(was.type().concept())).orElse(type.concept()),
         review.opened().day(),
         asDecided(review),
-        FirstLimit.of(review),
+        FirstLimit.of(review).map(limit -> passedOn.map(limit::asAt).orElse(limit)),
         review
             .settledEarlier(CaseSummariser::signedOff)
             .filter(day -> signedOff(review).isEmpty() && !review.retired().isEmpty())
@@ -122,11 +136,11 @@ public final class CaseSummariser {
             .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
             .toList(),
         conduct.stream().filter(each -> each.review().equals(review.review())).findFirst(),
-        route(review),
-        review.delays());
+        route(review, passedOn),
+        review.delays().stream().map(delay -> passedOn.map(delay::endedBy).orElse(delay)).toList());
   }
 
-  private ReviewSummary.Route route(ReviewStatus review) {
+  private ReviewSummary.Route route(ReviewStatus review, Optional<LocalDate> passedOn) {
     return new ReviewSummary.Route(
         review.steps().stream().anyMatch(StepStatus::doneOutside),
         needsReport(review),
@@ -140,7 +154,9 @@ public final class CaseSummariser {
             .flatMap(step -> step.publicationWithdrawn().stream())
             .map(EventTime::day)
             .max(Comparator.naturalOrder())
-            .filter(day -> published(review).isPresent()));
+            .filter(day -> published(review).isPresent()),
+        passedOn,
+        ClockSpan.of(review));
   }
 
   /**
@@ -240,7 +256,6 @@ public final class CaseSummariser {
     return new ReviewSummary.Position(
         progress.phase().orElse(review.type().name()),
         progress.currentStage().map(ReviewStage::name).orElse(""),
-        progress.clock().map(ClockSnapshot::of),
         lastChanged(review));
   }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.DutyWork;
 
 /**
  * The summaries of a case's reviews, with what is needed to tell who may open them.
@@ -18,6 +19,7 @@ import org.candour.domain.time.LondonTime;
  * @param blind whether a blind step is outstanding, so that some full readers see less
  * @param sharesMatches whether anyone has confirmed shared text that the name check matched
  * @param expires when its next deadline passes, which can change a review without an entry
+ * @param duty present for a matter that could be the work under way for a recurring task
  */
 public record CaseSummary(
     List<ReviewSummary> reviews,
@@ -25,7 +27,8 @@ public record CaseSummary(
     boolean blind,
     boolean sharesMatches,
     Optional<Instant> expires,
-    List<OwedTask> tasks) {
+    List<OwedTask> tasks,
+    Optional<DutyWork> duty) {
   public CaseSummary {
     reviews = List.copyOf(reviews);
     declared = Map.copyOf(declared);

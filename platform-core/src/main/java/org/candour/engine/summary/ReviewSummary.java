@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.assessment.Delay;
-import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.ClockSpan;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.ReviewFigures;
 
@@ -100,15 +100,19 @@ public record ReviewSummary(
    * @param followsOn whether it carries out the decision of an earlier review in its case
    * @param handedOver when a later review in its case began to carry out its decision
    * @param withdrawn when its published report was taken down, unless it is public again
+   * @param passedOn when another area agreed to lead its case, which ends it
    */
   public record Route(
       boolean addedUnderWay,
       boolean needsReport,
       boolean followsOn,
       Optional<LocalDate> handedOver,
-      Optional<LocalDate> withdrawn) {
+      Optional<LocalDate> withdrawn,
+      Optional<LocalDate> passedOn,
+      List<ClockSpan> clocks) {
     public static final Route ORDINARY =
-        new Route(false, true, false, Optional.empty(), Optional.empty());
+        new Route(
+            false, true, false, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
 
     Route asAt(LocalDate day) {
       return new Route(
@@ -116,15 +120,16 @@ public record ReviewSummary(
           needsReport,
           followsOn,
           handedOver.filter(when -> !when.isAfter(day)),
-          withdrawn.filter(when -> !when.isAfter(day)));
+          withdrawn.filter(when -> !when.isAfter(day)),
+          passedOn.filter(when -> !when.isAfter(day)),
+          clocks.stream().map(clock -> clock.asAt(day)).toList());
     }
   }
 
   /** Where a summary comes from. */
   public enum Kind {
     REVIEW,
-    /** A review in a case that was passed to another area. It ended when that was agreed. */
-    PASSED_ON,
+
     MATTER,
     IMPORTED,
     /** Imported recommendations and actions whose review is a case, or is not named. */
@@ -189,11 +194,9 @@ public record ReviewSummary(
    *
    * @param phase what the review has become, or else the name of its type
    * @param stage the name of its current stage; may be empty
-   * @param clock the time limit that is running
    * @param since the day of its case's latest entry
    */
-  public record Position(
-      String phase, String stage, Optional<ClockSnapshot> clock, LocalDate since) {}
+  public record Position(String phase, String stage, LocalDate since) {}
 
   public boolean imported() {
     return kind == Kind.IMPORTED || kind == Kind.IMPORTED_PLAN;
@@ -216,7 +219,7 @@ public record ReviewSummary(
     return route.addedUnderWay() ? " (added while under way)" : "";
   }
 
-  /** Only the area that leads a review counts it. */
+  /** Only the area that leads a review counts it, until it is passed on. */
   public boolean countsAsReview() {
     return (kind == Kind.REVIEW || kind == Kind.IMPORTED) && !isContribution();
   }
@@ -229,7 +232,7 @@ public record ReviewSummary(
 
   /** Whether it is in a case on the service, whichever area leads it. */
   public boolean isInCase() {
-    return kind == Kind.REVIEW || kind == Kind.PASSED_ON;
+    return kind == Kind.REVIEW;
   }
 
   /** Returns the delay that has not ended. */

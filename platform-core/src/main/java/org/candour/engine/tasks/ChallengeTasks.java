@@ -3,6 +3,7 @@ package org.candour.engine.tasks;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
@@ -31,7 +32,10 @@ record ChallengeTasks(CaseFile caseFile, Assessment assessment) {
             .flatMap(ChallengeRespondents.in(caseFile, assessment)::leadAuthor)
             .map(author -> TaskOwner.of(author, "the author"))
             .orElse(TaskOwner.BUSINESS_UNIT),
-        "Answer the scrutineer’s challenge",
+        ReviewStepKey.from(challenge.entry().event())
+            .flatMap(key -> assessment.step(key.review(), key.step()))
+            .map(status -> "Answer the challenge from " + status.step().owner().displayText())
+            .orElse("Answer the scrutineer’s challenge"),
         new Task.Timing(
             LondonTime.dayOf(challenge.entry().entry().metadata().recorded()),
             Optional.empty(),

@@ -198,7 +198,7 @@ class CaseClosureTest {
             .orElseThrow();
     assertThat(Measure.values())
         .filteredOn(measure -> figures.count(measure) > 0)
-        .containsExactly(Measure.PASSED_ON);
+        .containsExactly(Measure.REFERRALS, Measure.CLOSED, Measure.PASSED_ON);
     assertThat(
             casework(db)
                 .erasure()

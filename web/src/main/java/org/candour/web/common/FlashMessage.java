@@ -124,7 +124,7 @@ public enum FlashMessage {
   VERSION_WITHDRAWN("The version has been withdrawn and will not take effect."),
   OUTCOME_REVEALED("You can now see the outcome and open the case."),
   CHALLENGE_ANSWERED("Your answer to the challenge has been recorded."),
-  AUDIT_SUBMITTED("Your report has been submitted. Each recommendation must now be answered."),
+  AUDIT_SUBMITTED("Your report has been submitted."),
   DRAWN("The sample has been chosen and recorded."),
   CLOSED("The partnership is closed. Its people can still read it, end access and erase data."),
   OPEN_AGAIN("The partnership is open again."),

@@ -17,8 +17,6 @@ import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.document.write.chart.Chart;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.progress.ClockSnapshot;
-import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
@@ -129,16 +127,8 @@ record LiveReviewChart(RequestContext request, Figures figures, ReviewSummaries 
     return rows.isEmpty() ? "No full reviews" : Plural.count(rows.size(), "full review");
   }
 
-  /**
-   * A clock that ran out before the review began, or counts working days, belongs to the referral.
-   */
-  private static Optional<LocalDate> target(ReviewSummary review) {
-    return review
-        .position()
-        .flatMap(ReviewSummary.Position::clock)
-        .filter(clock -> clock.unit() != StatutoryClock.Unit.WORKING_DAY)
-        .map(ClockSnapshot::due)
-        .filter(FullReviews.begun(review)::isBefore);
+  private Optional<LocalDate> target(ReviewSummary review) {
+    return FullReviews.due(review, request.data());
   }
 
   private LocalDate today() {

@@ -50,29 +50,16 @@ record PaperFigures(Register register, Figures figures, Optional<ThemeIndex> the
   }
 
   Optional<PaperBlock> timeliness() {
-    PolicyWords words = new PolicyWords(figures);
-    Map<Boolean, List<CountedRow>> late =
-        figures.rows(Measure.LATE).stream()
-            .collect(
-                Collectors.partitioningBy(
-                    row -> row.review().limit().orElseThrow().met().isPresent()));
-    List<CountedRow> unfinished = late.getOrDefault(false, List.of());
-    return words
+    return new PolicyWords(figures)
         .timeliness()
         .map(
             share ->
                 new PaperBlock(
                     PaperBlock.Kind.TIMELINESS,
                     share.sentence(),
-                    List.of(
-                        bar("On time", figures.rows(Measure.ON_TIME)),
-                        bar("Done late", late.getOrDefault(true, List.of())),
-                        bar(
-                            "Overdue, not yet done",
-                            CountedRow.matching(unfinished, row -> row.review().isRunning())),
-                        bar(
-                            "Closed while overdue",
-                            CountedRow.matching(unfinished, row -> !row.review().isRunning()))),
+                    figures.timeliness().entrySet().stream()
+                        .map(group -> bar(group.getKey(), group.getValue()))
+                        .toList(),
                     ""));
   }
 

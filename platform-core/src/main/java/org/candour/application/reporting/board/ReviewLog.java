@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.reporting.figures.FigureQuery;
@@ -63,7 +64,14 @@ public record ReviewLog(
       LocalDate today) {
 
     public String outcome() {
-      return review.decision().map(ReviewSummary.Decision::label).orElse("");
+      return Stream.of(
+              review.decision().map(ReviewSummary.Decision::label),
+              review
+                  .route()
+                  .passedOn()
+                  .map(day -> "Passed to another area on " + LondonTime.format(day)))
+          .flatMap(Optional::stream)
+          .collect(Collectors.joining(". "));
     }
 
     public String timeliness() {
@@ -130,7 +138,7 @@ public record ReviewLog(
                     new Entry(
                         summaries.forDisplay(review),
                         endorsement(request, review),
-                        fullReview(figures, review),
+                        fullReview(request, figures, review),
                         summaries.canOpen(review),
                         summaries.day()))
             .toList();
@@ -143,20 +151,25 @@ public record ReviewLog(
   }
 
   /** Other reviews are signed off too, so this shows which rows the totals count. */
-  private static String fullReview(Figures figures, ReviewSummary review) {
+  private static String fullReview(RequestContext request, Figures figures, ReviewSummary review) {
     if (!figures.fullReviews().isStatutoryOrDiscretionary(review)) {
       return "No";
     }
     if (figures.isCountedJointly(review)) {
       return "Part of a joint review";
     }
+    String missed =
+        FullReviews.due(review, request.data())
+            .filter(request.today()::isAfter)
+            .map(day -> ", was due " + LondonTime.format(day))
+            .orElse("");
     Month yearBegins = figures.period().start().getMonth();
     return FullReviews.concluded(review)
         .map(
             day ->
                 "Concluded in "
                     + ReportPeriod.containing(day, yearBegins, ReportPeriod.YEAR).label())
-        .orElse(review.isRunning() ? "Under way" : "Ended unfinished");
+        .orElse(review.isRunning() ? "Under way" + missed : "Ended unfinished");
   }
 
   private static String endorsement(RequestContext request, ReviewSummary review) {

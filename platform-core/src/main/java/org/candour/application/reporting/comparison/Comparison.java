@@ -2,6 +2,7 @@ package org.candour.application.reporting.comparison;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -97,6 +98,11 @@ public record Comparison(
     return partnerships.stream().filter(each -> each.takesPartIn(concept)).toList();
   }
 
+  /** Dates a figure that describes the period's last day, or today if that is earlier. */
+  String atEnd() {
+    return " on " + LondonTime.format(Collections.min(List.of(day, years.period().last())));
+  }
+
   int total(Measure measure) {
     return partnerships.stream().mapToInt(each -> each.count(measure)).sum();
   }
@@ -125,7 +131,7 @@ public record Comparison(
                     charts.stream().map(chart -> chart.headline() + ".").toList()))));
     passages.add(
         new Passage.Note(
-            "The figures were taken on "
+            "The figures come from the records held on "
                 + LondonTime.format(day)
                 + " and include imported history."));
     notes().forEach(note -> passages.add(new Passage.Note(note)));
@@ -173,7 +179,7 @@ public record Comparison(
             keyFigure(Measure.REFERRALS, "referral", "received"),
                 keyFigure(Measure.DECISIONS, "decision", "made"),
             keyFigure(Measure.LATE, "referral", "past the time limit"),
-                keyFigure(Measure.ACTIONS_OVERDUE, "action", "overdue")));
+                keyFigure(Measure.ACTIONS_OVERDUE, "action", "overdue" + atEnd())));
   }
 
   private Passage.KeyFigures.Figure keyFigure(Measure measure, String noun, String state) {

@@ -145,7 +145,12 @@ record ComparisonCharts(Comparison comparison) {
   /** Types of review have different limits, so a limit is given only for one type. */
   Chart decisions() {
     String name = "Time to decide";
-    if (hasNo(Measure.ON_TIME, Measure.LATE)) {
+    Optional<String> overdue =
+        highest(each -> each.words().overdue().size())
+            .flatMap(
+                each ->
+                    each.words().overdueSentence().map(text -> text + " in " + each.shortName()));
+    if (hasNo(Measure.ON_TIME, Measure.LATE) && overdue.isEmpty()) {
       return Chart.empty(topic(name), "No time limit was met or missed", "");
     }
     List<Column> columns =
@@ -153,6 +158,9 @@ record ComparisonCharts(Comparison comparison) {
             List.of(
                 Column.of(Measure.ON_TIME),
                 Column.of(Measure.LATE),
+                new Column(
+                    "Still overdue at the end",
+                    each -> Integer.toString(each.words().overdue().size())),
                 new Column(
                     "Median calendar days to a decision", each -> each.toDecision().text())));
     if (isOfOneType()) {
@@ -162,13 +170,16 @@ record ComparisonCharts(Comparison comparison) {
               each ->
                   each.limit().map(limit -> limit.length() + " " + limit.unit()).orElse("None")));
     }
-    return chart(
-        name,
+    Optional<String> late =
         highest(each -> (double) each.count(Measure.LATE) / Math.max(1, measured(each)))
             .flatMap(
                 each ->
                     each.timeliness()
-                        .map(share -> "In " + each.shortName() + ", " + share.sentence()))
+                        .map(share -> "In " + each.shortName() + ", " + share.sentence()));
+    return chart(
+        name,
+        Stream.concat(overdue.stream(), late.stream())
+            .reduce((first, next) -> first + ". " + next)
             .orElse("No referral missed its limit"),
         Optional.of(
             shares(
@@ -248,7 +259,8 @@ record ComparisonCharts(Comparison comparison) {
                 blind
                     ? hidden
                     : Plural.count(comparison.total(Measure.REVIEWS_UNDER_WAY), "full review")
-                        + " under way"),
+                        + " under way"
+                        + comparison.atEnd()),
         Optional.of(new BarGrid(List.of("Under way", "Concluded", "Published"), lines)),
         Stream.concat(
                 measures.stream().map(Column::of),
@@ -284,12 +296,13 @@ record ComparisonCharts(Comparison comparison) {
     return chart(
         name,
         highest(each -> each.count(Measure.ACTIONS_OVERDUE))
-            .map(
-                each ->
-                    each.shortName()
-                        + " has "
-                        + Plural.count(each.count(Measure.ACTIONS_OVERDUE), "overdue action"))
-            .orElse("No actions are overdue"),
+                .map(
+                    each ->
+                        each.shortName()
+                            + " had "
+                            + Plural.count(each.count(Measure.ACTIONS_OVERDUE), "overdue action"))
+                .orElse("No actions were overdue")
+            + comparison.atEnd(),
         Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.GREY, Tone.NAVY), "action")),
         Stream.concat(measures.stream(), Stream.of(Measure.ACTIONS_LATE)).map(Column::of).toList(),
         "");

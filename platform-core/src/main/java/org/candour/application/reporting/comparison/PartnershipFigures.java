@@ -211,7 +211,11 @@ public record PartnershipFigures(
 
   /** Returns the board's measure; empty if no time limit was met or missed. */
   Optional<PolicyWords.Share> timeliness() {
-    return new PolicyWords(figures).timeliness();
+    return words().timeliness();
+  }
+
+  PolicyWords words() {
+    return new PolicyWords(figures);
   }
 
   /** Returns the commonest limit, since a single review may have had an extension. */

@@ -17,8 +17,8 @@ import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
@@ -160,27 +160,35 @@ public record Figures(
     return only(row -> row.countsAsReview() || row.isWaiting()).records;
   }
 
-  /** Lists the work that other areas lead, such as "1 case passed to another area", if any. */
+  /** Such as "1 review led by another area"; empty if there were none. */
   public Optional<String> ledElsewhere() {
-    List<String> parts = new ArrayList<>();
-    int passed = count(Measure.PASSED_ON);
-    int contributions = count(Measure.CONTRIBUTIONS);
-    if (passed > 0) {
-      parts.add(Plural.count(passed, "case") + " passed to another area");
-    }
-    if (contributions > 0) {
-      parts.add(Plural.count(contributions, "review") + " led by another area");
-    }
-    return parts.isEmpty() ? Optional.empty() : Optional.of(Sentence.and(parts));
+    return Optional.of(count(Measure.CONTRIBUTIONS))
+        .filter(count -> count > 0)
+        .map(count -> Plural.count(count, "review") + " led by another area");
+  }
+
+  /** Divides the referrals that met or missed their first time limit by how they then stood. */
+  public Map<String, List<CountedRow>> timeliness() {
+    Figures unmet = only(review -> review.limit().flatMap(FirstLimit::met).isEmpty());
+    Map<String, List<CountedRow>> groups = new LinkedHashMap<>();
+    groups.put("On time", rows(Measure.ON_TIME));
+    groups.put(
+        "Done late",
+        only(review -> review.limit().flatMap(FirstLimit::met).isPresent()).rows(Measure.LATE));
+    groups.put("Overdue, not yet done", unmet.only(ReviewSummary::isRunning).rows(Measure.LATE));
+    groups.put(
+        "Closed while overdue", unmet.only(review -> !review.isRunning()).rows(Measure.LATE));
+    return groups;
   }
 
   /** A case is passed on once, however many reviews it has. */
   private List<CountedRow> passedOn() {
     Map<String, ReviewSummary> byCase = new LinkedHashMap<>();
     records.stream()
-        .filter(review -> review.kind() == ReviewSummary.Kind.PASSED_ON)
+        .filter(review -> review.route().passedOn().isPresent())
         .forEach(review -> byCase.putIfAbsent(review.subject(), review));
-    return CountedRow.dated(List.copyOf(byCase.values()), period, ReviewSummary::ended);
+    return CountedRow.dated(
+        List.copyOf(byCase.values()), period, review -> review.route().passedOn());
   }
 
   private Figures full() {

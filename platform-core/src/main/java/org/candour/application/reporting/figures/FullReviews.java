@@ -6,9 +6,11 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.application.common.request.PartnershipData;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.progress.ClockSpan;
 import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -104,9 +106,26 @@ public final class FullReviews {
    * stands in for that only where no report could have been recorded.
    */
   public static Optional<LocalDate> concluded(ReviewSummary review) {
-    boolean endSuffices = review.imported() || !review.route().needsReport();
+    boolean endSuffices =
+        (review.imported() || !review.route().needsReport())
+            && !review.ended().equals(review.route().passedOn());
     return reported(review)
         .or(() -> review.ended().filter(day -> endSuffices && day.isAfter(begun(review))));
+  }
+
+  /**
+   * Returns the date that an unfinished full review is working to, by the clock that Overview
+   * shows. One that ran out before the review began belongs to the referral.
+   */
+  public static Optional<LocalDate> due(ReviewSummary review, PartnershipData data) {
+    Stream<LocalDate> dates =
+        review.imported()
+            ? new PastReviewSummariser(data)
+                .deadlines(review).stream().map(task -> task.timing().first()).sorted()
+            : review.route().clocks().stream()
+                .filter(clock -> clock.stopped().isEmpty())
+                .map(ClockSpan::due);
+    return dates.filter(day -> review.isRunning() && day.isAfter(begun(review))).findFirst();
   }
 
   /** Whether a full review has neither concluded nor ended unfinished. */

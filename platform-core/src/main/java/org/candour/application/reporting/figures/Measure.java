@@ -30,7 +30,7 @@ public enum Measure {
       "Full reviews count on the day that their whole report was published, even if later withdrawn."),
   PASSED_ON(
       "Passed to another area",
-      "Cases that another area agreed to lead in the period. They do not count as referrals."),
+      "Cases that another area agreed to lead in the period. Each counts as a referral, closed on that day."),
   CONTRIBUTIONS(
       "Reviews led by another area",
       "Requests received in the period to contribute to another area’s review. They do not count as referrals."),

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
@@ -62,10 +63,15 @@ public record PolicyWords(Figures figures) {
 
   /** Such as "led to a statutory review", of the {@link #statutory} ones. */
   public String ledTo() {
+    boolean allRequired =
+        statutory().stream()
+            .allMatch(
+                row ->
+                    row.review().decision().orElseThrow().concepts().contains("statutory-review"));
     String noun =
         common(statutory(), PolicyWords::fullReviewOf)
             .filter(name -> !name.equals(REVIEW))
-            .orElse("statutory review");
+            .orElse(allRequired ? "statutory review" : "statutory or discretionary review");
     return "led to " + (noun.matches("(?i)[aeio].*") ? "an " : "a ") + noun;
   }
 
@@ -123,7 +129,7 @@ public record PolicyWords(Figures figures) {
   }
 
   /** Returns the singular of the name that {@link #count} uses. */
-  public static String noun(List<CountedRow> rows) {
+  private static String noun(List<CountedRow> rows) {
     return common(rows, PolicyWords::nounOf).orElse(REFERRAL);
   }
 
@@ -177,9 +183,21 @@ public record PolicyWords(Figures figures) {
         row -> row.review().countsAsReferral() && isOverdue(row.review()));
   }
 
+  /** Such as "On 31 March 2027, 3 rapid reviews were overdue"; empty if none was. */
+  public Optional<String> overdueSentence() {
+    return Optional.of(overdue())
+        .filter(rows -> !rows.isEmpty())
+        .map(
+            rows ->
+                "On %s, %s %s overdue"
+                    .formatted(
+                        LondonTime.format(figures.day()),
+                        count(rows),
+                        Plural.choose(rows.size(), "was", "were")));
+  }
+
   private boolean isOverdue(ReviewSummary review) {
-    return review.isRunning()
-        && review.limit().filter(limit -> limit.isOverdue(figures.day())).isPresent();
+    return review.limit().filter(limit -> limit.isOverdue(figures.day())).isPresent();
   }
 
   private boolean goesToNationalPanel(ReviewSummary review) {

@@ -12,15 +12,17 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.CaseSummary;
 import org.candour.engine.summary.OwedTask;
+import org.candour.engine.summary.ReviewSummary;
 
 /** Finds the recurring tasks and meetings that were missed, each dated from its oldest period. */
-record LateDuties(RequestContext request) {
+record LateDuties(RequestContext request, List<DueRow> rows) {
 
   Stream<SingleTask> all() {
     Framework framework = request.framework();
     List<DueRow> passed =
-        DueDuty.rows(request).stream().filter(row -> !request.now().isBefore(row.dueAt())).toList();
+        rows.stream().filter(row -> !request.now().isBefore(row.dueAt())).toList();
     return Stream.concat(
         DueDuty.in(framework, passed).stream()
             .map(
@@ -32,6 +34,17 @@ record LateDuties(RequestContext request) {
                         due.dates().first(),
                         "duties/" + due.duty().id())),
         framework.bodies().keySet().stream().flatMap(body -> meeting(body, passed).stream()));
+  }
+
+  /** Leaves out the undated tasks of work for a recurring task, which is listed when it is due. */
+  Stream<OwedTask> ownTasks(CaseSummary summary, ReviewSummary review) {
+    boolean dated =
+        rows.stream()
+            .anyMatch(
+                row ->
+                    DueDuty.isCarriedOut(request.framework(), row, review.type(), summary.duty()));
+    return summary.tasks().stream()
+        .filter(task -> !dated || task.timing().kind() != OwedTask.Kind.UNDATED);
   }
 
   private Optional<SingleTask> meeting(String body, List<DueRow> passed) {

@@ -119,7 +119,7 @@ public record LateItem(
     DELAYED("is delayed", "are delayed"),
     PAST_TARGET("is past its target date", "are past their target dates"),
     WAITING("has waited over 3 months", "have waited over 3 months"),
-    CHALLENGED("has an unanswered challenge", "have unanswered challenges"),
+    CHALLENGED("has been challenged or sent back", "have been challenged or sent back"),
     /** It also counts as overdue, as it does in every other figure. */
     AWAITING_SIGN_OFF("is awaiting sign-off", "are awaiting sign-off"),
     POSTPONED("has been postponed", "have been postponed"),

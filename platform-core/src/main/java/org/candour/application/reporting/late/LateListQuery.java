@@ -13,6 +13,7 @@ import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.HomeListRepository.HomeList;
+import org.candour.application.meetings.DueDuty;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reporting.summary.UnfinishedWork;
@@ -130,7 +131,8 @@ public record LateListQuery(RequestContext request) {
       UnfinishedWork unfinished, Set<HomeList> withRows, Optional<String> group) {
     Predicate<OwedTask> wanted = task -> group.map(task.owner()::belongsTo).orElse(true);
     List<LateWork> reviews = new ArrayList<>();
-    List<SingleTask> single = new ArrayList<>(new LateDuties(request).all().toList());
+    LateDuties duties = new LateDuties(request, DueDuty.rows(request));
+    List<SingleTask> single = new ArrayList<>(duties.all().toList());
     LateReferrals referrals = new LateReferrals(request);
     unfinished
         .cases()
@@ -144,7 +146,9 @@ public record LateListQuery(RequestContext request) {
                         .isPresent();
                 LateReview.of(
                         review,
-                        summary.tasks().stream().filter(task -> ownBusiness || wanted.test(task)),
+                        duties
+                            .ownTasks(summary, review)
+                            .filter(task -> ownBusiness || wanted.test(task)),
                         request.now())
                     .ifPresent(reviews::add);
               }

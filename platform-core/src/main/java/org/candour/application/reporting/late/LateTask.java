@@ -68,7 +68,7 @@ public record LateTask(
       case DELAYED -> "Delayed";
       case PAST_TARGET -> "Past its target date" + suffix;
       case WAITING -> "Waiting, with no due date";
-      case CHALLENGED -> "Challenge not answered";
+      case CHALLENGED -> "Awaiting a response";
       case AWAITING_SIGN_OFF -> "Reported as done, not signed off";
       case POSTPONED -> Sentence.capitalise(moved.orElseThrow());
       case DROPPED -> ActionSummary.Status.CLOSED.label();

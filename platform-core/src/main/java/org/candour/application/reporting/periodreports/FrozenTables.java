@@ -186,11 +186,13 @@ final class FrozenTables {
     boolean sameWording = ClosingNote.in(frozen).isPresent();
     if (now.kind() == ReportTable.Kind.LIST) {
       boolean same =
-          before.rows().equals(now.rows())
+          reworded(before).equals(reworded(now))
               && (before.headline().equals(now.headline()) || !ClosingNote.isCurrent(frozen));
       return sameWording && !same ? Optional.of("the records have changed") : Optional.empty();
     }
-    if (before.columns().size() != now.columns().size()) {
+    if (sameWording
+        ? !before.columns().equals(now.columns())
+        : before.columns().size() != now.columns().size()) {
       // It was sent in a form that is no longer drafted.
       return Optional.empty();
     }
@@ -212,6 +214,13 @@ final class FrozenTables {
                         earlier.getOrDefault(label, "not shown"),
                         later.getOrDefault(label, "not shown")))
         .reduce((first, next) -> first + "; " + next);
+  }
+
+  /** Release 1.1.0 worded a plan with no completed action differently. */
+  private static String reworded(ReportTable list) {
+    return list.rows()
+        .toString()
+        .replaceAll("We agreed (?=\\d+ action)", "We have completed 0 of ");
   }
 
   private static Map<String, String> figures(ReportTable table) {

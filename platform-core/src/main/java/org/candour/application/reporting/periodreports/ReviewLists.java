@@ -82,10 +82,6 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     warnIfImported(draft, section, review);
     List<ActionSummary> done = review.actions().stream().filter(ActionSummary::isDone).toList();
     int agreed = review.actions().size();
-    String progress =
-        done.isEmpty()
-            ? "We agreed " + Plural.count(agreed, "action")
-            : "We have completed " + Headlines.share(done.size(), agreed, "action");
     table.line(
         List.of(row),
         label,
@@ -100,7 +96,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
                         .map(day -> ", withdrawn " + ReportPeriod.monthOf(day))
                         .orElse(", to agencies only")),
         String.join("\n", findings),
-        agreed == 0 ? "" : progress,
+        agreed == 0 ? "" : "We have completed " + Headlines.share(done.size(), agreed, "action"),
         done.stream()
             .flatMap(action -> draft.quotations.action(review, action.id()).stream())
             .limit(EXAMPLE_ACTIONS)
@@ -148,8 +144,16 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
                 List.of(row),
                 PolicyWords.kind(row.review()),
                 ReportPeriod.monthOf(FullReviews.begun(row.review()))));
+    long late =
+        rows.stream()
+            .flatMap(row -> FullReviews.due(row.review(), draft.request.data()).stream())
+            .filter(draft.asAt()::isAfter)
+            .count();
     return table.list(
-        Headlines.onDay(draft.asAt()) + Headlines.were(rows.size(), "review") + " under way",
+        Headlines.onDay(draft.asAt())
+            + Headlines.were(rows.size(), "review")
+            + " under way"
+            + (late == 0 ? "" : ", of which " + late + " had missed the date set for completion"),
         Layout.SENTENCE);
   }
 
@@ -174,20 +178,34 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     byKind.forEach(
         (kind, rows) -> {
           table.count(kind.label(), rows);
-          clauses.add(
-              Headlines.were(rows.size(), "review")
-                  + " "
-                  + Sentence.uncapitalise(kind.statusText()));
+          clauses.add(were(rows) + " " + Sentence.uncapitalise(kind.statusText()));
         });
-    long waiting = figures.reviews().stream().filter(review -> review.delay().isPresent()).count();
+    List<CountedRow> waiting =
+        CountedRow.dated(
+            figures.reviews(), draft.period, review -> review.delay().map(any -> draft.asAt()));
     return table.figures(
         "During the period, "
             + Sentence.and(clauses)
             + ". "
             + Headlines.onDay(draft.asAt())
-            + Headlines.were(waiting, "review")
+            + were(waiting)
             + " still delayed",
         Layout.SENTENCE);
+  }
+
+  /**
+   * Such as "1 review and 1 rapid review were", since only a full review is listed as under way.
+   */
+  private String were(List<CountedRow> rows) {
+    List<CountedRow> others =
+        CountedRow.matching(
+            rows, row -> !figures.fullReviews().isStatutoryOrDiscretionary(row.review()));
+    int full = rows.size() - others.size();
+    return others.isEmpty()
+        ? Headlines.were(full, "review")
+        : (full == 0 ? "" : Plural.count(full, "review") + " and ")
+            + PolicyWords.count(others)
+            + Plural.choose(rows.size(), " was", " were");
   }
 
   ReportTable declined() {

@@ -43,6 +43,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             .count("Open at the end", open);
 
     Optional<String> elsewhere = figures.ledElsewhere();
+    int passed = figures.count(Measure.PASSED_ON);
     long carried =
         Stream.concat(closed.stream(), open.stream())
             .filter(row -> row.review().received().isBefore(draft.period.first()))
@@ -60,6 +61,9 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
                     + Headlines.onDay(draft.asAt())
                     + Headlines.were(open.size(), "referral")
                     + " still open")
+            + (passed == 0
+                ? ""
+                : ". We passed " + Plural.count(passed, "case") + " to another area")
             + elsewhere.map(work -> ". This leaves out " + work).orElse(""),
         elsewhere.isEmpty() && received.isEmpty() && closed.isEmpty() && open.isEmpty()
             ? Layout.OMITTED
@@ -104,28 +108,20 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
           section,
           "Some decisions have no time limit in the policy, so their timeliness is not counted.");
     }
-    List<CountedRow> onTime = figures.rows(Measure.ON_TIME);
-    List<CountedRow> late = figures.rows(Measure.LATE);
-    int total = onTime.size() + late.size();
+
     TableDraft table =
         table("timeliness", "Timeliness of reviews that have a time limit")
-            .columns("First time limit", "Reviews");
+            .columns("Against the first time limit", "Reviews");
     PolicyWords words = new PolicyWords(figures);
     List<String> sentences = new ArrayList<>();
     words.timelinessByType().forEach(share -> sentences.add(share.sentence()));
 
-    if (total > 0) {
-      table.count("Within the limit", onTime).count("After the limit", late);
+    if (!words.measured().isEmpty()) {
+      figures.timeliness().forEach(table::count);
     } else if (figures.count(Measure.DECISIONS) > 0) {
       sentences.add("We could not measure whether decisions were on time");
     }
-    List<CountedRow> overdue = words.overdue();
-    if (!overdue.isEmpty()) {
-      sentences.add(
-          Headlines.onDay(draft.asAt())
-              + Headlines.were(overdue.size(), PolicyWords.noun(overdue))
-              + " overdue");
-    }
+    words.overdueSentence().ifPresent(sentences::add);
 
     if (sentences.isEmpty()) {
       table.ifEmpty("No time limit was met or missed.");

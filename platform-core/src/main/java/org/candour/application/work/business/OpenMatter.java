@@ -11,9 +11,9 @@ import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueRow;
+import org.candour.application.meetings.DueDuty;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PeriodReportTemplate;
-import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
@@ -73,12 +73,11 @@ record OpenMatter(
 
   /** Whether it is the work under way for this deadline of a recurring task. */
   boolean carriesOut(DueRow deadline) {
-    return Optional.ofNullable(owners.framework().duties().get(deadline.step()))
-            .flatMap(RecurringDuty::opens)
-            .equals(Optional.of(matter.type().id()))
-        && DutyWork.of(visible.assessment(), visible.journal())
-            .filter(work -> work.isUnderWayFor(LondonTime.lastDay(deadline.dueAt())))
-            .isPresent();
+    return DueDuty.isCarriedOut(
+        owners.framework(),
+        deadline,
+        matter.type().id(),
+        DutyWork.of(visible.assessment(), visible.journal()));
   }
 
   /**

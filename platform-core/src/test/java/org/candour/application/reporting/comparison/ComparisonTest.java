@@ -124,7 +124,7 @@ class ComparisonTest {
     PartnershipFigures closed = figures(ROWS, year, ReviewSummaries.Access.CONFLICT);
 
     assertThat(charts(year, closed)).isEqualTo(charts(year, open));
-    assertThat(charts(year, closed).get(1).rows().get(0)).endsWith("0", "1", "20", "15 days");
+    assertThat(charts(year, closed).get(1).rows().get(0)).endsWith("0", "1", "0", "20", "15 days");
     assertThat(closed.outcomes()).isEqualTo(Map.of("review", 1L));
     assertThat(open.listed(Measure.LATE)).hasSize(1);
     assertThat(closed.listed(Measure.LATE)).isEmpty();
@@ -154,7 +154,7 @@ class ComparisonTest {
         .anyMatch(
             headline ->
                 headline.endsWith(", 9 of 16 “Rapid” referrals were considered within 15 days"))
-        .anyMatch(headline -> headline.endsWith("has 16 overdue actions"));
+        .anyMatch(headline -> headline.endsWith("had 16 overdue actions on 1 December 2026"));
   }
 
   @Test
@@ -173,7 +173,20 @@ class ComparisonTest {
         .singleElement()
         .asString()
         .contains("value=6, caption=referrals past the time limit")
+        .contains("caption=actions overdue on 31 December 2025")
         .doesNotContain("missed");
+  }
+
+  @Test
+  void show_a_referral_that_is_still_overdue_from_an_earlier_year() {
+    Years year = years("2025", "").orElseThrow();
+    Chart chart =
+        charts(year, figures(reviews(3, 2024, "none", 800), year, ReviewSummaries.Access.OPEN))
+            .get(1);
+
+    assertThat(chart.headline())
+        .startsWith("On 31 December 2025, 3 “Rapid” referrals were overdue in ");
+    assertThat(chart.rows().get(0)).containsSequence("0", "0", "3");
   }
 
   @Test

@@ -123,8 +123,33 @@ class FiguresTest {
   @Test
   void the_end_concludes_a_review_whose_policy_has_no_report() {
     review.ended = Optional.of(SEPTEMBER);
-    review.route = new ReviewSummary.Route(false, false, false, Optional.empty(), Optional.empty());
+    review.route =
+        new ReviewSummary.Route(
+            false, false, false, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
     assertThat(review.in(SECOND_YEAR)).containsOnly(CLOSED, REVIEWS_CONCLUDED);
+  }
+
+  @Test
+  void a_review_that_is_passed_on_counts_until_then_and_does_not_conclude() {
+    review.ended = Optional.of(SEPTEMBER);
+    review.route =
+        new ReviewSummary.Route(
+            false, false, false, Optional.empty(), Optional.empty(), review.ended, List.of());
+    assertThat(review.in(FIRST_YEAR)).containsOnly(REFERRALS, DECISIONS, OPEN, REVIEWS_UNDER_WAY);
+    assertThat(review.in(SECOND_YEAR)).containsOnly(CLOSED, Measure.PASSED_ON);
+  }
+
+  @Test
+  void a_discretionary_review_is_not_called_statutory() {
+    review.outcome = Optional.of("discretionary-statutory-review");
+    Figures figures =
+        new Figures(
+            new FullReviews(Northshire.FIRST),
+            FIRST_YEAR,
+            FIRST_YEAR.last(),
+            List.of(review.summary()));
+    assertThat(new PolicyWords(figures).ledTo())
+        .isEqualTo("led to a statutory or discretionary review");
   }
 
   @Test

@@ -124,7 +124,8 @@ class ReviewSummaryQueryTest {
     assertThat(tally.get()).isEqualTo(new SummaryRepository.Timeliness(1, 0));
 
     CaseSummary withoutReviews =
-        new CaseSummary(List.of(), Map.of(), false, false, Optional.empty(), List.of());
+        new CaseSummary(
+            List.of(), Map.of(), false, false, Optional.empty(), List.of(), Optional.empty());
     db.run(
         tx ->
             tx.repository(SummaryRepository.class)
