@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScrutinyCommand;
@@ -130,7 +131,15 @@ class LateListTest {
 
     for (String reference : List.of(undecided, FULL_REVIEW)) {
       fixture.onCase(
-          UNIT, reference, new ReviewCommand.PassOn("Eastshire", Optional.empty(), later));
+          UNIT,
+          reference,
+          new ReviewCommand.PassOn("Eastshire", Optional.empty(), later),
+          new CommandOptions(
+              NOW.basis(),
+              Optional.empty(),
+              Optional.of("All agree."),
+              Optional.empty(),
+              Optional.empty()));
     }
 
     assertThat(annualReport()).isEqualTo(report);

@@ -4,10 +4,10 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.write.chart.Chart;
 import org.candour.domain.rule.Plural;
@@ -26,10 +26,8 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
   Chart chart() {
     String topic = "Timeliness in " + figures.period().label();
     List<CountedRow> measured =
-        Stream.of(Measure.ON_TIME, Measure.LATE)
-            .flatMap(measure -> figures.rows(measure).stream())
-            .sorted(Comparator.comparingInt(this::used))
-            .toList();
+        new PolicyWords(figures)
+            .measured().stream().sorted(Comparator.comparingInt(this::used)).toList();
     String caveat = figures.timelinessCaveat();
     if (measured.isEmpty()) {
       return Chart.empty(

@@ -180,7 +180,12 @@ public record PolicyWords(Figures figures) {
   public List<CountedRow> overdue() {
     return CountedRow.matching(
         figures.rows(Measure.OPEN),
-        row -> row.review().countsAsReferral() && isOverdue(row.review()));
+        row ->
+            row.review().countsAsReferral()
+                && row.review()
+                    .limit()
+                    .filter(limit -> limit.isOverdue(figures.day()))
+                    .isPresent());
   }
 
   /** Such as "On 31 March 2027, 3 rapid reviews were overdue"; empty if none was. */
@@ -194,10 +199,6 @@ public record PolicyWords(Figures figures) {
                         LondonTime.format(figures.day()),
                         count(rows),
                         Plural.choose(rows.size(), "was", "were")));
-  }
-
-  private boolean isOverdue(ReviewSummary review) {
-    return review.limit().filter(limit -> limit.isOverdue(figures.day())).isPresent();
   }
 
   private boolean goesToNationalPanel(ReviewSummary review) {

@@ -3,7 +3,7 @@ package org.candour.application.reporting.periodreports;
 import java.time.LocalDate;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.time.ReportPeriod;
+import org.candour.domain.time.LondonTime;
 
 /** The phrases from which a report's fixed sentences are made. */
 final class Headlines {
@@ -29,12 +29,8 @@ final class Headlines {
         : Plural.choose(total, "the only " + noun, "all " + Plural.count(total, noun));
   }
 
-  static String date(LocalDate day) {
-    return day.getDayOfMonth() + " " + ReportPeriod.monthOf(day);
-  }
-
   static String onDay(LocalDate day) {
-    return "On " + date(day) + ", ";
+    return "On " + LondonTime.format(day) + ", ";
   }
 
   static String pounds(long pence) {

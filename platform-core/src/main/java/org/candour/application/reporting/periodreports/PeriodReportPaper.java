@@ -13,6 +13,7 @@ import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.ReportStyle;
 import org.candour.domain.body.Agency;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 
 /** Lays a report on a period out for Word and PDF. It has no reference, as it may be published. */
@@ -141,12 +142,12 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
   private String coverage() {
     ReportPeriod period = report.period();
     return "Covers "
-        + Headlines.date(period.first())
+        + LondonTime.format(period.first())
         + " to "
-        + Headlines.date(period.last())
+        + LondonTime.format(period.last())
         + (report.asAt().equals(period.last())
             ? ""
-            : ", with figures to " + Headlines.date(report.asAt()));
+            : ", with figures to " + LondonTime.format(report.asAt()));
   }
 
   static List<String> partners(Caller caller) {

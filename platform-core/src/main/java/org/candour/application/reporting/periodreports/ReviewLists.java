@@ -18,6 +18,7 @@ import org.candour.domain.journal.DelayKind;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.summary.ActionSummary;
@@ -54,7 +55,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
           "We have published "
               + PolicyWords.countFullReviews(since)
               + " since "
-              + Headlines.date(draft.asAt()),
+              + LondonTime.format(draft.asAt()),
           Layout.PANELS);
     }
     if (!since.isEmpty()) {
@@ -62,7 +63,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
           "We also describe "
               + Plural.count(since.size(), "review")
               + " published since "
-              + Headlines.date(draft.asAt())
+              + LondonTime.format(draft.asAt())
               + ".");
     }
     return table.list(
