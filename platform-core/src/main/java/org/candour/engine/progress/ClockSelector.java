@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.Months;
+import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -46,8 +46,9 @@ record ClockSelector(ReviewStatus review, Instant now) {
       List<Step> covered = all.subList(from, until);
       List<StepStatus> statuses = review.statusesOf(steps);
       boolean undated = statuses.stream().anyMatch(ClockSelector::lacksStartDate);
+      List<StepStatus> outstanding = statuses.stream().filter(status -> !status.isDone()).toList();
       Optional<StepDeadline> deadline =
-          deadline(statuses.stream().filter(status -> !undated || !status.isDone()).toList());
+          outstanding.isEmpty() ? Optional.empty() : deadline(undated ? outstanding : statuses);
       if (deadline.isPresent()) {
         String caption = undated ? ownCaption(deadline.get()) : clock.getKey();
         return Optional.of(clock(caption, deadline.get(), covered));
@@ -140,21 +141,37 @@ record ClockSelector(ReviewStatus review, Instant now) {
     return step.labels().milestone().orElse("“" + step.taskName() + "”") + " due";
   }
 
-  /** Prefers a binding limit to a target. Empty if the clock has not started or has stopped. */
-  private Optional<StepDeadline> deadline(List<StepStatus> steps) {
-    boolean running = false;
-    List<StepDeadline> dated = new ArrayList<>();
-    for (StepStatus status : steps) {
-      running |= !status.isDone();
-      for (StepDeadline due : status.due()) {
-        if (due.calculation().isPresent() && due.dueBefore().isPresent() && span(due) >= 0) {
-          dated.add(due);
-        }
-      }
+  /** Prefers a binding limit to a target. Empty if the clock has not started. */
+  private static Optional<StepDeadline> deadline(List<StepStatus> steps) {
+    return steps.stream()
+        .flatMap(status -> status.due().stream())
+        .filter(
+            due -> due.calculation().isPresent() && due.dueBefore().isPresent() && span(due) >= 0)
+        .max(BINDING_THEN_LONGEST);
+  }
+
+  static List<ClockSpan> spans(ReviewStatus review) {
+    List<ClockSpan> spans = new ArrayList<>();
+    for (List<Step> clock : PathwayOutline.of(review.type()).clocks().values()) {
+      List<StepStatus> steps = review.statusesOf(clock);
+      LocalDate last =
+          steps.stream()
+              .flatMap(step -> step.met().stream())
+              .map(EventTime::day)
+              .max(Comparator.naturalOrder())
+              .orElse(review.ended().map(ReviewEnding::when).orElse(review.opened()).day());
+      Optional<LocalDate> stopped =
+          Optional.of(last).filter(day -> steps.stream().allMatch(StepStatus::isDone));
+      deadline(steps)
+          .map(ClockSelector::scale)
+          .filter(scale -> scale.unit() != StatutoryClock.Unit.WORKING_DAY)
+          .ifPresent(scale -> spans.add(new ClockSpan(scale.due(), stopped)));
     }
-    return running && !dated.isEmpty()
-        ? Optional.of(Collections.max(dated, BINDING_THEN_LONGEST))
-        : Optional.empty();
+    return spans;
+  }
+
+  private static ClockScale scale(StepDeadline deadline) {
+    return ClockScale.of(deadline.calculation().orElseThrow(), deadline.day().orElseThrow());
   }
 
   private static long span(StepDeadline due) {
@@ -163,8 +180,7 @@ record ClockSelector(ReviewStatus review, Instant now) {
   }
 
   private StatutoryClock clock(String caption, StepDeadline deadline, List<Step> covered) {
-    ClockScale scale =
-        ClockScale.of(deadline.calculation().orElseThrow(), deadline.day().orElseThrow());
+    ClockScale scale = scale(deadline);
     LocalDate today = LondonTime.dayOf(now);
     return new StatutoryClock(
         caption,
