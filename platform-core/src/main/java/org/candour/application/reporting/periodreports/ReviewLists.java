@@ -194,9 +194,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
         Layout.SENTENCE);
   }
 
-  /**
-   * Such as "1 review and 1 rapid review were", since only a full review is listed as under way.
-   */
+  /** Such as "1 review and 1 referral were", since only a full review is listed as under way. */
   private String were(List<CountedRow> rows) {
     List<CountedRow> others =
         CountedRow.matching(
