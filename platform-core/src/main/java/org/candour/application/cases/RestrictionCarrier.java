@@ -107,7 +107,7 @@ public record RestrictionCarrier(ReferralSource in) {
 
   /** Few cases have a restriction, and only one that these entries repeat is loaded. */
   private RestrictedWords restrictedInRelated(String caseId, List<JournalEntry> entries) {
-    if (entries.stream().allMatch(entry -> entry.event().answers().isEmpty())) {
+    if (!RestrictedWords.hasText(entries)) {
       return RestrictedWords.NONE;
     }
     List<CaseRow> sources =

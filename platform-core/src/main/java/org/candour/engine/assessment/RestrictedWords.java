@@ -112,6 +112,10 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
     return parts.stream().map(kind).flatMap(Set::stream).collect(Collectors.toSet());
   }
 
+  public static boolean hasText(List<JournalEntry> entries) {
+    return entries.stream().anyMatch(entry -> !AnswerText.in(entry).isEmpty());
+  }
+
   /** Returns a quick test of whether these entries hold any sentence of a set. */
   public static Predicate<RestrictedWords> repeatedIn(List<JournalEntry> entries) {
     WordIndex index =
