@@ -57,7 +57,7 @@ public final class ActionCommandParser {
     return new ActionCommand.RemindActions(json.texts("actions"));
   }
 
-  static CaseCommand answerRecommendation(JsonRequest json) {
+  static CaseCommand answerRecommendation(JsonRequest json, Framework framework) {
     return new ActionCommand.AnswerRecommendation(
         json.text("recommendation"),
         json.oneOf("response", WireCodes.all(Response.class), Response.ACCEPTED),
@@ -65,16 +65,16 @@ public final class ActionCommandParser {
         json.optionalText("supersededBy"));
   }
 
-  static CaseCommand setMeasure(JsonRequest json) {
+  static CaseCommand setMeasure(JsonRequest json, Framework framework) {
     return new ActionCommand.SetMeasure(json.text("action"), json.narrative("measure"));
   }
 
-  static CaseCommand bookCheck(JsonRequest json) {
+  static CaseCommand bookCheck(JsonRequest json, Framework framework) {
     return new ActionCommand.BookImpactCheck(
         json.text("action"), json.day("on"), json.narrative("method"));
   }
 
-  static CaseCommand recordImpact(JsonRequest json) {
+  static CaseCommand recordImpact(JsonRequest json, Framework framework) {
     return new ActionCommand.RecordImpact(
         json.text("action"),
         json.oneOf("result", WireCodes.all(Result.class), Result.IMPROVED),

@@ -50,9 +50,6 @@ public class CasesResource extends AbstractResource {
       new OutcomeResponses<>(
           receipt -> CaseResponse.of(receipt.view().orElseThrow()), Receipt::tag);
 
-  /** Body size limit in bytes. A referral or entry may contain several narratives. */
-  private static final int MAX_BODY_BYTES = 256 * 1024;
-
   @Inject ListService listService;
   @Inject InstantSource clock;
 
@@ -89,7 +86,7 @@ public class CasesResource extends AbstractResource {
   /** Creates a case and its first review from a referral. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   public Response refer(JsonRequest json, @Context UriInfo here) {
     Framework framework = caller().framework();
@@ -135,7 +132,7 @@ public class CasesResource extends AbstractResource {
   @POST
   @Path("{reference}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public Response record(JsonRequest json) {
     TenantUser user = user();
     CommandOptionsParser options = commandOptions();

@@ -9,6 +9,7 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.contacts.Contacts;
@@ -20,15 +21,15 @@ final class ContactCommandParser {
 
   private ContactCommandParser() {}
 
-  static CaseCommand nameLead(JsonRequest json) {
+  static CaseCommand nameLead(JsonRequest json, Framework framework) {
     return new ContactCommand.NameFamilyContact(json.person("person"));
   }
 
-  static CaseCommand addPractitioner(JsonRequest json) {
+  static CaseCommand addPractitioner(JsonRequest json, Framework framework) {
     return new ContactCommand.AddPractitioner(details(json, ContactFields.OF_PRACTITIONER));
   }
 
-  static CaseCommand changeDetails(JsonRequest json) {
+  static CaseCommand changeDetails(JsonRequest json, Framework framework) {
     String member = json.text(MEMBER);
     return new ContactCommand.ChangeContactDetails(
         member,
@@ -39,7 +40,7 @@ final class ContactCommandParser {
                 : ContactFields.OF_FAMILY_MEMBER));
   }
 
-  static CaseCommand contact(JsonRequest json) {
+  static CaseCommand contact(JsonRequest json, Framework framework) {
     return new ContactCommand.RecordContact(
         json.optionalText("review").orElse(ReviewType.OF_CASE),
         json.text("step"),
@@ -48,16 +49,16 @@ final class ContactCommandParser {
         json.optionalNarrative(NOTE));
   }
 
-  static CaseCommand note(JsonRequest json) {
+  static CaseCommand note(JsonRequest json, Framework framework) {
     return new ContactCommand.NoteContact(json.text(MEMBER), json.narrative(NOTE));
   }
 
-  static CaseCommand promise(JsonRequest json) {
+  static CaseCommand promise(JsonRequest json, Framework framework) {
     return new ContactCommand.MakePromise(
         json.text(MEMBER), json.narrative("text"), json.day("due"));
   }
 
-  static CaseCommand closePromise(JsonRequest json) {
+  static CaseCommand closePromise(JsonRequest json, Framework framework) {
     return new ContactCommand.ClosePromise(json.text("promise"), json.narrative(NOTE));
   }
 

@@ -4,7 +4,6 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.cases.access.DeclarationService;
 
 /** REST endpoint for the names against which a user declares their interests in a case. */
@@ -14,10 +13,6 @@ public class DeclarationResource extends AbstractResource {
 
   @GET
   public DeclarationResponse show() {
-    return declarationService
-        .briefing(user(), reference)
-        .map(DeclarationService.Briefing::names)
-        .map(DeclarationResponse::new)
-        .orElseThrow(ProblemException::notFound);
+    return new DeclarationResponse(found(declarationService.briefing(user(), reference)).names());
   }
 }

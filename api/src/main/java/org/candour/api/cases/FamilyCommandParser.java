@@ -27,15 +27,15 @@ final class FamilyCommandParser {
 
   private FamilyCommandParser() {}
 
-  static CaseCommand add(JsonRequest json) {
+  static CaseCommand add(JsonRequest json, Framework framework) {
     return new FamilyCommand.AddRelative(relative(json));
   }
 
-  static CaseCommand change(JsonRequest json) {
+  static CaseCommand change(JsonRequest json, Framework framework) {
     return new FamilyCommand.ChangeFamilyMember(json.text("member"), relative(json));
   }
 
-  static CaseCommand remove(JsonRequest json) {
+  static CaseCommand remove(JsonRequest json, Framework framework) {
     return new FamilyCommand.RemoveRelative(json.text("member"));
   }
 
@@ -43,7 +43,7 @@ final class FamilyCommandParser {
     return new FamilyCommand.RecordSubject(json.text("member"), facts(json, framework));
   }
 
-  static CaseCommand recordDeath(JsonRequest json) {
+  static CaseCommand recordDeath(JsonRequest json, Framework framework) {
     Optional<Value> date =
         json.optionalText("diedOn")
             .map(
@@ -53,7 +53,7 @@ final class FamilyCommandParser {
     return new FamilyCommand.RecordDeath(json.text("member"), date, json.optionalText("kind"));
   }
 
-  static CaseCommand withdrawSubject(JsonRequest json) {
+  static CaseCommand withdrawSubject(JsonRequest json, Framework framework) {
     return new FamilyCommand.WithdrawSubject(json.text("member"));
   }
 

@@ -27,15 +27,12 @@ import org.candour.http.RateLimited;
  */
 @Path("partnerships/{partnership}/referred-before")
 public class PreviousReferralsResource extends AbstractResource {
-  /** The same body size limit as a referral, in bytes. */
-  private static final int MAX_BODY_BYTES = 256 * 1024;
-
   @Inject ListService listService;
 
   /** Returns the cases accessible to the caller that match a referral's facts. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   @RateLimited(RateLimit.COMPARISON)
   public CaseSearchResponse find(JsonRequest json) {
     Caller caller = caller();

@@ -1,6 +1,7 @@
 package org.candour.api.cases;
 
 import java.util.Optional;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.common.store.ReviewProgressRow;
 
 /**
@@ -27,16 +28,12 @@ public record ReviewProgressResponse(
         row.type(),
         typeName,
         row.phase() == ReviewProgressRow.Phase.COMPLETED,
-        present(row.stage()),
-        present(row.outcome()),
-        present(row.outcomeName()),
+        JsonResponse.nonEmpty(row.stage()),
+        JsonResponse.nonEmpty(row.outcome()),
+        JsonResponse.nonEmpty(row.outcomeName()),
         row.returnsRequested(),
         row.returnsReceived(),
-        present(row.phaseName()),
+        JsonResponse.nonEmpty(row.phaseName()),
         row.delay().map(DelayResponse::of));
-  }
-
-  public static Optional<String> present(String text) {
-    return Optional.of(text).filter(value -> !value.isEmpty());
   }
 }

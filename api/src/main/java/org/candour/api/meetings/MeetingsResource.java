@@ -46,9 +46,6 @@ public class MeetingsResource extends AbstractResource {
   private static final OutcomeResponses<BodyView> BODY_RESPONSES =
       new OutcomeResponses<>(BodyResponse::of, BodyView::tag);
 
-  /** Body size limit in bytes. A decision may contain several narratives. */
-  private static final int MAX_BODY_BYTES = 256 * 1024;
-
   @Inject ListService listService;
   @Inject DutyService dutyService;
   @Inject MeetingService meetingService;
@@ -131,7 +128,7 @@ public class MeetingsResource extends AbstractResource {
   @POST
   @Path("bodies/{body}/meetings/{meeting}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public Response record(JsonRequest json) {
     TenantUser user = user();
     MeetingView view = found(meetingService.view(user, body, meeting));

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.request.Caller;
+import org.candour.application.work.home.HomeService;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.ScrutinyAuditEvent.ScrutinyReportSubmitted;
 import org.candour.domain.pathway.PeriodReportTemplate;
@@ -95,9 +96,8 @@ public record CaseHeader(
   }
 
   /** Redirects a user who must make declarations before seeing the case. */
-  public static Response redirectToDeclarations(Caller caller, CaseView view) {
-
-    return PageResponses.redirectTo(url(caller, view.reference()) + "/declare");
+  public static Response redirectToDeclarations(CaseView view) {
+    return PageResponses.redirectTo(url(view) + "/declare");
   }
 
   /** Returns the URL of a case. */
@@ -163,5 +163,13 @@ public record CaseHeader(
     return readable
         ? Urls.of("p", partnership, "scrutiny", "audits", view.reference(), "report")
         : "";
+  }
+
+  /** Removes the menu from the layout for an agency contact whose only request this case is. */
+  public static Page forSoleRequest(Page layout, CaseView view, HomeService homeService) {
+    boolean isSoleRequest =
+        layout.agencyContact()
+            && homeService.soleRequest(view.caller().user()).equals(Optional.of(view.reference()));
+    return isSoleRequest ? layout.withoutNavigation() : layout;
   }
 }

@@ -175,6 +175,6 @@ public record CaseListPage(
         LondonTime.format(row.received().day()),
         due.map(d -> badge(d, row.overdueFrom().isPresent(), now))
             .orElse(new Badge(Badge.Look.REST, "Nothing due")),
-        due.map(d -> LondonTime.format(Badge.lastDay(d))).orElse(""));
+        due.map(d -> LondonTime.format(LondonTime.lastDay(d))).orElse(""));
   }
 }

@@ -48,8 +48,8 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
               Plural.count(findings, "entry needs checking", "entries need checking"),
               base + "/steps#again"));
     }
-    view.assessment().all().stream()
-        .flatMap(review -> review.steps().stream())
+    view.assessment()
+        .steps()
         .flatMap(step -> step.due().stream())
         .filter(
             due ->

@@ -8,13 +8,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.web.common.ReasonView;
-import org.candour.web.common.Urls;
 
 /** Builds the view models of a case's steps and history. */
 public record CasePageFactory(CaseView view) {
@@ -55,10 +53,6 @@ public record CasePageFactory(CaseView view) {
         .toList();
   }
 
-  private Caller caller() {
-    return view.caller();
-  }
-
   List<ReasonView> withheldReasons() {
     return Stream.concat(
             view.unseen().stream().map(u -> ReasonView.of(u.why())),
@@ -92,7 +86,9 @@ public record CasePageFactory(CaseView view) {
   private HistoryItem.Links links(JournalEntry entry) {
     return new HistoryItem.Links(
         correctionUrl(entry),
-        EntryErasurePolicy.href(caller(), view, entry),
+        EntryErasurePolicy.canErase(view.caller(), entry)
+            ? HistoryItem.url(view, entry.sequence(), "erase")
+            : "",
         proofUrl(entry),
         confirmationUrl(entry));
   }
@@ -102,25 +98,20 @@ public record CasePageFactory(CaseView view) {
    * otherwise empty.
    */
   private String confirmationUrl(JournalEntry entry) {
-    return view.isAskedToConfirm(entry)
-        ? CaseHeader.url(caller(), view.reference())
-            + Urls.of("history", Long.toString(entry.sequence()), "meeting")
-        : "";
+    return view.isAskedToConfirm(entry) ? HistoryItem.url(view, entry.sequence(), "meeting") : "";
   }
 
   private String proofUrl(JournalEntry entry) {
     boolean decides =
         entry.event() instanceof DecisionEvent.DecisionMade
             || entry.event() instanceof DecisionEvent.DisagreementSettled;
-    return decides
-        ? CaseHeader.url(caller(), view.reference())
-            + Urls.of("history", Long.toString(entry.sequence()), "proof")
-        : "";
+    return decides ? HistoryItem.url(view, entry.sequence(), "proof") : "";
   }
 
   private String correctionUrl(JournalEntry entry) {
-    CorrectableEntry correctable = new CorrectableEntry(view, entry);
-    return correctable.mayBeCorrected() ? correctable.href() : "";
+    return new CorrectableEntry(view, entry).mayBeCorrected()
+        ? HistoryItem.url(view, entry.sequence(), "correct")
+        : "";
   }
 
   private Instant now() {

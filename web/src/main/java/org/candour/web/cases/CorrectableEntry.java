@@ -6,9 +6,8 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.cases.Correctability;
 import org.candour.engine.text.CorrectedEntry;
-import org.candour.web.common.Urls;
 
-/** Determines who may correct a journal entry, and the URL for doing so. */
+/** Determines who may correct a journal entry. */
 public record CorrectableEntry(CaseView view, JournalEntry entry) {
 
   /** Returns the entry with its corrections applied. */
@@ -37,10 +36,5 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
 
   private Correctability rules() {
     return new Correctability(entry.event(), view.assessment());
-  }
-
-  /** Returns the URL of the correction form. */
-  String href() {
-    return CaseHeader.url(view) + Urls.of("history", Long.toString(entry.sequence()), "correct");
   }
 }

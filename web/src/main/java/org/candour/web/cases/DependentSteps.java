@@ -51,7 +51,7 @@ public record DependentSteps(CaseView view) {
 
   private Optional<StepStatus> status(JournalEntry entry) {
     return ReviewStepKey.from(entry.event())
-        .flatMap(key -> view.assessment().review(key.review()).flatMap(r -> r.step(key.step())));
+        .flatMap(key -> view.assessment().step(key.review(), key.step()));
   }
 
   private Stream<StepStatus> completedAfter(JournalEntry entry) {

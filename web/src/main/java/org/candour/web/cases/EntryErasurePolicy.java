@@ -1,10 +1,8 @@
 package org.candour.web.cases;
 
-import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.web.common.Urls;
 import org.jspecify.annotations.Nullable;
 
 /** Determines which values of a journal entry can be erased, and by whom. */
@@ -21,13 +19,5 @@ public final class EntryErasurePolicy {
   public static boolean isErasable(@Nullable Value value) {
     return value instanceof Value.Personal personal
         && !(personal.content() instanceof Value.Erased);
-  }
-
-  /** Returns the URL of the erasure form, or empty if the caller cannot erase anything. */
-  static String href(Caller caller, CaseView view, JournalEntry entry) {
-    return canErase(caller, entry)
-        ? CaseHeader.url(caller, view.reference())
-            + Urls.of("history", Long.toString(entry.sequence()), "erase")
-        : "";
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.web.cases;
 
 import java.util.List;
+import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.engine.text.FormattedAnswer;
@@ -45,6 +46,11 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
   /** Returns the URL of an entry's own page, given the URL of its case. */
   public static String url(String caseUrl, long sequence) {
     return caseUrl + Urls.of("history", Long.toString(sequence));
+  }
+
+  /** Returns the URL of an action on an entry, such as "correct". */
+  public static String url(CaseView view, long sequence, String action) {
+    return url(CaseHeader.url(view), sequence) + Urls.of(action);
   }
 
   /** Whether the entry includes a chronology, which has its own page. */

@@ -26,8 +26,7 @@ public record MeetingLine(
 
   private static boolean isDecided(CaseView view, CaseView.MeetingLink link) {
     return view.assessment()
-        .review(link.review())
-        .flatMap(review -> review.step(link.step()))
+        .step(link.review(), link.step())
         .filter(StepStatus::isDone)
         .isPresent();
   }

@@ -22,7 +22,7 @@ public class PaperController extends AbstractPageController {
     PaperView view = found(caseService.paper(user(), reference, review, paper));
     Caller caller = view.view().caller();
     if (view.paper().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(caller, view.view());
+      return CaseHeader.redirectToDeclarations(view.view());
     }
     PaperPage shown =
         PaperPage.of(view, view.paper().get(), CaseHeader.of(view.view(), "/documents"));

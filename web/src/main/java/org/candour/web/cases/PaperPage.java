@@ -97,13 +97,7 @@ public record PaperPage(
             .map(paperSource -> new AnswerLine(from(paperSource, view), summarise(paperSource)));
     Stream<AnswerLine> waited =
         paperStatus.paper().drawnFrom().stream()
-            .flatMap(
-                id ->
-                    view
-                        .assessment()
-                        .review(paperStatus.review())
-                        .flatMap(r -> r.step(id))
-                        .stream())
+            .flatMap(id -> view.assessment().step(paperStatus.review(), id).stream())
             .flatMap(step -> step.awaited().stream())
             .map(agency -> FrameworkNames.agency(view.framework(), agency))
             .map(agency -> new AnswerLine(agency, "Outstanding"));

@@ -66,8 +66,7 @@ public record TaskLinks(CaseView view) {
       case BOOK, BOOK_AHEAD -> form(task, "plan-meeting");
       case SEND_PACK ->
           view.assessment()
-              .review(task.review())
-              .flatMap(review -> review.step(PackTask.decisionOf(task)))
+              .step(task.review(), PackTask.decisionOf(task))
               .flatMap(decision -> meeting(task.review(), decision))
               .map(link -> MeetingUrls.pack(view, link))
               .orElse(base + "/meetings");
@@ -115,10 +114,7 @@ public record TaskLinks(CaseView view) {
   }
 
   private StepStatus status(Task task) {
-    return view.assessment()
-        .review(task.review())
-        .flatMap(review -> review.step(task.step()))
-        .orElseThrow();
+    return view.assessment().step(task.review(), task.step()).orElseThrow();
   }
 
   private String form(Task task, String act) {

@@ -33,7 +33,7 @@ public record Badge(Look look, String text) {
 
   /** Returns the badge for an open deadline, counted in London days. */
   public static Badge due(Instant dueBefore, Instant now) {
-    return open(lastDay(dueBefore), !now.isBefore(dueBefore), LondonTime.dayOf(now));
+    return open(LondonTime.lastDay(dueBefore), !now.isBefore(dueBefore), LondonTime.dayOf(now));
   }
 
   /** Returns the badge for a step's deadline. */
@@ -100,10 +100,5 @@ public record Badge(Look look, String text) {
 
   private static String count(long days) {
     return Plural.count(days, "day");
-  }
-
-  /** Returns the last day that is in time for a deadline given as an exclusive instant. */
-  public static LocalDate lastDay(Instant dueBefore) {
-    return LondonTime.lastDay(dueBefore);
   }
 }

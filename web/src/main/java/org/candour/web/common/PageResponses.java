@@ -1,5 +1,6 @@
 package org.candour.web.common;
 
+import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
 import java.net.URI;
 import java.util.Map;
@@ -30,6 +31,11 @@ public final class PageResponses {
   /** Redirects with 303 See Other (post/redirect/get). */
   public static Response redirectTo(String address) {
     return Response.seeOther(URI.create(address)).build();
+  }
+
+  /** Returns a redirect to throw, for code that cannot return a response. */
+  public static RedirectionException redirection(String address) {
+    return new RedirectionException(redirectTo(address));
   }
 
   /** Redirects to a page that shows the given flash message. */

@@ -48,8 +48,7 @@ record AgendaForm(
   /** Returns the form if a body decides the step or settles a disagreement on it. */
   static Optional<AgendaForm> of(
       CaseView view, String review, String stepId, List<MeetingRow> meetings) {
-    Optional<StepStatus> step =
-        view.assessment().review(review).flatMap(status -> status.step(stepId));
+    Optional<StepStatus> step = view.assessment().step(review, stepId);
     Optional<Owner> owner =
         step.flatMap(
             status ->

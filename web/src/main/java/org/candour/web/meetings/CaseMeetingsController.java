@@ -23,9 +23,7 @@ public class CaseMeetingsController extends AbstractPageController {
     CaseView view = openCase();
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
-      return PageResponses.redirectTo(
-          DeclarationLinks.url(
-              caller, view.reference(), CaseHeader.url(caller, view.reference()) + "/meetings"));
+      return DeclarationLinks.redirect(view, CaseHeader.url(view) + "/meetings");
     }
     return PageResponses.show(
         "meetings/case.vm",

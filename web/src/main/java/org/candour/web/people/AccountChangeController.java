@@ -5,28 +5,24 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
-import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 
 /** Lets the business unit send a person a link that moves them to a new account. */
 @Path("p/{partnership}/people/account")
-public class AccountChangeController extends AbstractPageController {
+public class AccountChangeController extends AbstractPeopleController {
   private static final Control<String> ADDRESS = Control.text("address");
 
   public record View(String name, String personId, String action, String back) {}
 
-  @Inject PeopleService peopleService;
   @Inject EmailAvailability email;
 
   @GET
@@ -49,7 +45,7 @@ public class AccountChangeController extends AbstractPageController {
     return flow(caller, view, person)
         .submit(
             form,
-            options -> peopleService.execute(user(), command, options),
+            onPeople(() -> command),
             after -> PendingInvitationController.invitationResponse(after, caller, request));
   }
 
@@ -66,10 +62,9 @@ public class AccountChangeController extends AbstractPageController {
   }
 
   private PeopleView view(Caller caller) {
-    return found(
-        peopleService
-            .view(caller.user(), Optional.empty())
-            .filter(view -> caller.canManageAccounts()));
+    PeopleView view = openPeople();
+    require(caller.canManageAccounts());
+    return view;
   }
 
   private static PersonId person(PeopleView view, FormData form) {

@@ -1,17 +1,13 @@
 package org.candour.web.people;
 
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import org.candour.application.common.request.Caller;
-import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.PageResponses;
@@ -20,8 +16,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Appoints a person who is already known to the partnership. */
 @Path("p/{partnership}/people/appoint")
-public class AppointController extends AbstractPageController {
-  @Inject PeopleService peopleService;
+public class AppointController extends AbstractPeopleController {
 
   @GET
   public Response form() {
@@ -34,7 +29,7 @@ public class AppointController extends AbstractPageController {
   public Response send(FormData data) {
     AppointmentForm form = open(data);
     return form.advance(
-        options -> peopleService.execute(user(), form.appointment(), options),
+        onPeople(() -> form.appointment()),
         view ->
             PageResponses.redirectTo(
                 PeopleUrls.person(form.caller(), form.person()), FlashMessage.APPOINTED));
@@ -42,8 +37,7 @@ public class AppointController extends AbstractPageController {
 
   private AppointmentForm open(FormData data) {
     Caller caller = caller();
-    PeopleView view =
-        found(peopleService.view(user(), Optional.empty()).filter(PeopleView::manages));
+    PeopleView view = openToManage();
     PersonId person = found(new AppointmentFormatter(view).person(data.text("who")));
     return new AppointmentForm(person, view, caller, data).startingToday();
   }

@@ -1,23 +1,18 @@
 package org.candour.web.people;
 
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import org.candour.application.common.request.Caller;
-import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.FormData;
 
 /** Edits a person's contact details, for the person themself and for users who manage people. */
 @Path("p/{partnership}/people/reach")
-public class ContactDetailsController extends AbstractPageController {
-  @Inject PeopleService peopleService;
+public class ContactDetailsController extends AbstractPeopleController {
 
   @GET
   public Response form() {
@@ -38,7 +33,7 @@ public class ContactDetailsController extends AbstractPageController {
 
   private ContactDetailsForm open(FormData formData) {
     Caller caller = caller();
-    PeopleView view = found(peopleService.view(caller.user(), Optional.empty()));
+    PeopleView view = openPeople();
     return new AppointmentFormatter(view)
         .person(formData.text("who"))
         .filter(person -> view.canEditContactDetails(caller, person))

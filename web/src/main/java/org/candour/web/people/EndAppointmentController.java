@@ -6,14 +6,11 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import org.candour.application.common.request.Caller;
-import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.application.work.worklist.ListService;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.form.FormData;
@@ -21,8 +18,8 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Ends an appointment, immediately or on a given date. */
 @Path("p/{partnership}/people/end/{appointment: [0-9a-z]{1,26}}")
-public class EndAppointmentController extends AbstractPageController {
-  @Inject PeopleService peopleService;
+public class EndAppointmentController extends AbstractPeopleController {
+
   @Inject ListService listService;
 
   @PathParam("appointment")
@@ -41,17 +38,12 @@ public class EndAppointmentController extends AbstractPageController {
     return form.flow()
         .refusalAt("until", data.is("when", "day") ? "until" : "when")
         .preview(sent -> form.preview(sent, form.uncoveredWork(listService, sent)))
-        .submit(
-            data,
-            options -> peopleService.execute(user(), form.command(data), options),
-            form.nextUrl(),
-            FlashMessage.ENDED);
+        .submit(data, onPeople(() -> form.command(data)), form.nextUrl(), FlashMessage.ENDED);
   }
 
   private EndAppointmentForm open() {
     Caller caller = caller();
-    PeopleView view =
-        found(peopleService.view(user(), Optional.empty()).filter(PeopleView::manages));
+    PeopleView view = openToManage();
     AppointmentStatus status = found(view.roster().appointment(appointment));
     require(!status.withdrawn());
     return new EndAppointmentForm(status, view, caller);

@@ -1,18 +1,14 @@
 package org.candour.web.people;
 
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.request.Caller;
-import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -20,10 +16,8 @@ import org.candour.web.common.form.FormPage;
 
 /** Lets the business unit sign another person out everywhere. */
 @Path("p/{partnership}/people/sessions")
-public class EndSessionsController extends AbstractPageController {
+public class EndSessionsController extends AbstractPeopleController {
   public record View(String name, String personId, String action, String back) {}
-
-  @Inject PeopleService peopleService;
 
   @GET
   public Response form() {
@@ -35,16 +29,12 @@ public class EndSessionsController extends AbstractPageController {
     View view = open(data);
     PeopleCommand command = new PersonCommand.EndSessions(new PersonId(view.personId()));
     return flow(view)
-        .submit(
-            data,
-            options -> peopleService.execute(user(), command, options),
-            view.back(),
-            FlashMessage.SESSIONS_ENDED);
+        .submit(data, onPeople(() -> command), view.back(), FlashMessage.SESSIONS_ENDED);
   }
 
   private View open(FormData data) {
     Caller caller = caller();
-    PeopleView people = found(peopleService.view(caller.user(), Optional.empty()));
+    PeopleView people = openPeople();
     AppointmentFormatter formatter = new AppointmentFormatter(people);
     PersonId person =
         found(

@@ -7,15 +7,12 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
-import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -27,8 +24,8 @@ import org.candour.web.common.form.FormPage;
  * an account.
  */
 @Path("p/{partnership}/people/invited")
-public class PendingInvitationController extends AbstractPageController {
-  @Inject PeopleService peopleService;
+public class PendingInvitationController extends AbstractPeopleController {
+
   @Inject EmailAvailability email;
 
   /** View model of the page that shows a link to pass on. */
@@ -49,12 +46,12 @@ public class PendingInvitationController extends AbstractPageController {
     return FormFlow.of(form -> peoplePage(caller))
         .submit(
             data,
-            options -> peopleService.execute(user(), command, options),
+            onPeople(() -> command),
             view -> completed(view, message(command), caller, request));
   }
 
   private FormPage peoplePage(Caller caller) {
-    PeopleView view = found(peopleService.view(user(), Optional.empty()));
+    PeopleView view = openPeople();
     return new FormPage(
         "people/people.vm",
         PeopleUrls.page(caller, "People"),

@@ -1,15 +1,10 @@
 package org.candour.web.people;
 
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import org.candour.application.common.request.Caller;
-import org.candour.application.people.PeopleService;
-import org.candour.application.people.PeopleView;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.PageResponses;
@@ -18,8 +13,7 @@ import org.candour.web.common.form.FormFlow;
 
 /** Adds or renames a person. */
 @Path("p/{partnership}/people/name")
-public class PersonNameController extends AbstractPageController {
-  @Inject PeopleService peopleService;
+public class PersonNameController extends AbstractPeopleController {
 
   @GET
   public Response form() {
@@ -39,7 +33,7 @@ public class PersonNameController extends AbstractPageController {
   private Response save(FormFlow flow, PersonNameForm form, FormData data) {
     return flow.submit(
         data,
-        options -> peopleService.execute(user(), form.command(data), options),
+        onPeople(() -> form.command(data)),
         view ->
             PageResponses.redirectTo(
                 PeopleUrls.person(form.caller(), form.person(data)), FlashMessage.NAMED));
@@ -47,8 +41,6 @@ public class PersonNameController extends AbstractPageController {
 
   private PersonNameForm open() {
     Caller caller = caller();
-    PeopleView view =
-        found(peopleService.view(user(), Optional.empty()).filter(PeopleView::manages));
-    return new PersonNameForm(view, caller);
+    return new PersonNameForm(openToManage(), caller);
   }
 }

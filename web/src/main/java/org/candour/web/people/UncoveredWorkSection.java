@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.Badge;
 import org.candour.web.common.Urls;
 
 /**
@@ -38,7 +37,7 @@ public record UncoveredWorkSection(List<String> seats, List<Row> due) {
         base + (row.reference().isEmpty() ? Urls.of("work") : Urls.of("cases", row.reference())),
         row.title().equals(row.responsiblePartyName()) ? "" : row.title() + ". ",
         row.responsiblePartyName(),
-        LondonTime.format(Badge.lastDay(row.dueBefore())));
+        LondonTime.format(LondonTime.lastDay(row.dueBefore())));
   }
 
   /** Whether everything is covered. */

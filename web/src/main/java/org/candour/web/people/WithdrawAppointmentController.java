@@ -7,10 +7,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.request.Caller;
-import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.PeopleHistory;
@@ -18,7 +16,6 @@ import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
@@ -28,11 +25,10 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** Withdraws an appointment entry that was made by mistake. */
 @Path("p/{partnership}/people/withdraw/{place: \\d{1,9}}")
-public class WithdrawAppointmentController extends AbstractPageController {
+public class WithdrawAppointmentController extends AbstractPeopleController {
   private static final Control<String> REASON =
       Control.narrative("reason", "The reason").required("Enter what was wrong");
 
-  @Inject PeopleService peopleService;
   @Inject AuditTrailService auditTrailService;
 
   @PathParam("place")
@@ -59,17 +55,13 @@ public class WithdrawAppointmentController extends AbstractPageController {
         .reloading(() -> flow(caller))
         .submit(
             data,
-            options ->
-                peopleService.execute(
-                    user(),
-                    new AppointmentCommand.WithdrawAppointment(sequence, REASON.get(data)),
-                    options),
+            onPeople(() -> new AppointmentCommand.WithdrawAppointment(sequence, REASON.get(data))),
             PeopleUrls.people(caller),
             FlashMessage.TAKEN_BACK);
   }
 
   private FormFlow flow(Caller caller) {
-    PeopleView view = found(peopleService.view(user(), Optional.empty()));
+    PeopleView view = openPeople();
     return FormFlow.of(form -> page(caller)).controls(REASON).version(view.tag());
   }
 

@@ -29,7 +29,6 @@ import org.candour.http.MaxBodySize;
 public class AuditReportResource extends AbstractResource {
   private static final OutcomeResponses<AuditReport> RESPONSES =
       new OutcomeResponses<>(AuditReportResponse::of, report -> report.view().caseView().tag());
-  private static final int MAX_BODY_BYTES = 128 * 1024;
 
   @Inject AuditReportService auditReportService;
   @Inject AttachmentService attachments;
@@ -42,7 +41,7 @@ public class AuditReportResource extends AbstractResource {
   @POST
   @Path("sections/{section}")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response save(@PathParam("section") String section, JsonRequest json) {
     ReportCommand.SaveReportSection command =
         new ReportCommand.SaveReportSection(

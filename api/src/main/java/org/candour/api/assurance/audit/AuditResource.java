@@ -24,8 +24,6 @@ import org.candour.http.RateLimited;
 /** REST endpoint for an audit. Agencies are asked and chased through the requests of its step. */
 @Path("partnerships/{partnership}/cases/{reference}/audit")
 public class AuditResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 256 * 1024;
-
   @Inject AuditService auditService;
 
   @GET
@@ -50,7 +48,7 @@ public class AuditResource extends AbstractResource {
   @POST
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public Response write(JsonRequest json) {
     TenantUser user = caller().user();
     AuditCommand command = AuditCommandParser.read(json);

@@ -20,8 +20,6 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for the findings, learning events and course of a case or matter. */
 @Path("partnerships/{partnership}/cases/{reference}/learning")
 public class CaseLearningResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 256 * 1024;
-
   @Inject LearningService learningService;
   @Inject EmailAvailability email;
 
@@ -32,7 +30,7 @@ public class CaseLearningResource extends AbstractResource {
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public Response execute(JsonRequest json) {
     TenantUser user = caller().user();
     LearningCommand command = LearningCommandParser.read(json, !email.hasServer());

@@ -15,10 +15,10 @@ import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.files.FilesView;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.TenantUser;
 import org.candour.http.BodySizeLimits;
@@ -43,13 +43,8 @@ public abstract class AbstractFilesResource extends AbstractResource {
   /** Lists the files visible to the caller, newest first. */
   @GET
   public AttachmentListResponse list() {
-    return attachments
-        .list(user(), target())
-        .map(
-            view ->
-                new AttachmentListResponse(
-                    view.files().stream().map(AttachmentResponse::of).toList()))
-        .orElseThrow(ProblemException::notFound);
+    FilesView view = found(attachments.list(user(), target()));
+    return new AttachmentListResponse(view.files().stream().map(AttachmentResponse::of).toList());
   }
 
   /** Downloads a file. */

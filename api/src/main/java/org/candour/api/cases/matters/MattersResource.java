@@ -29,8 +29,6 @@ import org.candour.http.RateLimited;
 /** REST endpoint for registers of matters. An open matter is read and changed as a case is. */
 @Path("partnerships/{partnership}/matters")
 public class MattersResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 256 * 1024;
-
   @Inject MatterService matterService;
 
   @GET
@@ -55,7 +53,7 @@ public class MattersResource extends AbstractResource {
   @POST
   @Path("{register}")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   public Response open(@PathParam("register") String type, JsonRequest json) {
     Caller caller = caller();

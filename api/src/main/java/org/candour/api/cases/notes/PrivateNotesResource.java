@@ -18,8 +18,6 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for the caller's notes and tasks on a case, which no other user can read. */
 @Path("partnerships/{partnership}/cases/{reference}/notes")
 public class PrivateNotesResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 128 * 1024;
-
   @Inject NoteService noteService;
 
   /** Lists open tasks, soonest first, followed by notes, newest first. */
@@ -31,7 +29,7 @@ public class PrivateNotesResource extends AbstractResource {
   /** Creates or replaces a note by ID. Empty text deletes it. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public PrivateNotesResponse save(JsonRequest json) {
     Optional<String> note = json.optionalText("note");
     String text =

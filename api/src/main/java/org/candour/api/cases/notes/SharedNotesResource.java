@@ -21,9 +21,6 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for the notes that the full readers of a case share. */
 @Path("partnerships/{partnership}/cases/{reference}/shared-notes")
 public class SharedNotesResource extends AbstractResource {
-
-  private static final int MAX_BODY_BYTES = 128 * 1024;
-
   @Inject SharedNoteService sharedNoteService;
 
   @GET
@@ -35,7 +32,7 @@ public class SharedNotesResource extends AbstractResource {
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response add(JsonRequest json) {
     TenantUser user = caller().user();
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(json.narrative("text"));

@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 /** REST endpoint for the referrals sent through the public form, and for its switch. */
 @Path("partnerships/{partnership}/public-referrals")
 public class ReferralInboxResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 128 * 1024;
-
   @Inject ReferralInboxService inbox;
   @Inject AttachmentService attachments;
 
@@ -92,7 +90,7 @@ public class ReferralInboxResource extends AbstractResource {
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response change(JsonRequest json) {
     TenantUser user = caller().user();
     return json.optionalObject(
@@ -128,7 +126,7 @@ public class ReferralInboxResource extends AbstractResource {
   @POST
   @Path("{referral}")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response handle(@PathParam("referral") String referral, JsonRequest json) {
     TenantUser user = caller().user();
     PublicReferralCommand.OnReferral command =

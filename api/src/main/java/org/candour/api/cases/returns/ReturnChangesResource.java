@@ -27,7 +27,6 @@ import org.candour.http.MaxBodySize;
 @Path(
     "partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/changes")
 public class ReturnChangesResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 128 * 1024;
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
   @Inject ReturnChangeService returnChangeService;
@@ -49,7 +48,7 @@ public class ReturnChangesResource extends AbstractResource {
   /** Executes the command selected by {@code do}. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response change(JsonRequest json) {
     TenantUser user = user();
     openCase();

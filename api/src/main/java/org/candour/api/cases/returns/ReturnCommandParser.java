@@ -12,19 +12,20 @@ import org.candour.application.common.command.ReturnCommand;
 import org.candour.domain.framework.Framework;
 
 /** Parses requests for an agency's return commands. The {@code do} field selects the command. */
-public final class ReturnCommandParser {
-  /** The return and framework that a request applies to. */
-  private record ReturnTarget(ReturnLocator at, Framework framework) {}
-
-  private static final Map<String, BiFunction<JsonRequest, ReturnTarget, ReturnCommand>> PARSERS =
-      Map.of(
-          "save-return", ReturnCommandParser::save,
-          "send-return", ReturnCommandParser::send,
-          "ask-for-word", ReturnCommandParser::requestApproval,
-          "hand-back-return", ReturnCommandParser::handBack,
-          "take-back-return", (json, returnTarget) -> withdraw(returnTarget));
-
-  private ReturnCommandParser() {}
+public record ReturnCommandParser(String review, String step, String agency, Framework framework) {
+  private static final Map<String, BiFunction<ReturnCommandParser, JsonRequest, ReturnCommand>>
+      PARSERS =
+          Map.of(
+              "save-return",
+              ReturnCommandParser::save,
+              "send-return",
+              ReturnCommandParser::send,
+              "ask-for-word",
+              ReturnCommandParser::requestApproval,
+              "hand-back-return",
+              ReturnCommandParser::handBack,
+              "take-back-return",
+              (parser, json) -> parser.withdraw());
 
   /** Returns the allowed values of {@code do}. */
   public static Set<String> names() {
@@ -33,49 +34,47 @@ public final class ReturnCommandParser {
 
   /** Parses the command. Validation errors are collected in the form. */
   static ReturnCommand read(JsonRequest json, ReturnLocator locator, Framework framework) {
-    return json.command(PARSERS).apply(json, new ReturnTarget(locator, framework));
+    return json.command(PARSERS)
+        .apply(
+            new ReturnCommandParser(locator.review(), locator.step(), locator.agency(), framework),
+            json);
   }
 
-  private static ReturnCommand withdraw(ReturnTarget returnTarget) {
-    return new ReturnCommand.TakeBackReturn(
-        returnTarget.at().review(), returnTarget.at().step(), returnTarget.at().agency());
+  private ReturnCommand withdraw() {
+    return new ReturnCommand.TakeBackReturn(review, step, agency);
   }
 
-  private static ReturnCommand save(JsonRequest json, ReturnTarget returnTarget) {
+  private ReturnCommand save(JsonRequest json) {
     return new ReturnCommand.SaveReturn(
-        returnTarget.at().review(),
-        returnTarget.at().step(),
-        returnTarget.at().agency(),
-        FrameworkAnswerParsers.questions(returnTarget.framework()).parseAll(json, "answers"),
+        review,
+        step,
+        agency,
+        FrameworkAnswerParsers.questions(framework).parseAll(json, "answers"),
         revisionsSeen(json));
   }
 
-  private static ReturnCommand send(JsonRequest json, ReturnTarget returnTarget) {
+  private ReturnCommand send(JsonRequest json) {
     return new ReturnCommand.SendReturn(
-        returnTarget.at().review(),
-        returnTarget.at().step(),
-        returnTarget.at().agency(),
+        review,
+        step,
+        agency,
         json.optionalText("answer"),
-        FrameworkAnswerParsers.questions(returnTarget.framework()).parseAll(json, "answers"),
+        FrameworkAnswerParsers.questions(framework).parseAll(json, "answers"),
         revisionsSeen(json));
   }
 
-  private static ReturnCommand requestApproval(JsonRequest json, ReturnTarget returnTarget) {
+  private ReturnCommand requestApproval(JsonRequest json) {
     return new ReturnCommand.AskForWord(
-        returnTarget.at().review(),
-        returnTarget.at().step(),
-        returnTarget.at().agency(),
+        review,
+        step,
+        agency,
         json.person("manager"),
         json.optionalText("answer"),
         revisionsSeen(json));
   }
 
-  private static ReturnCommand handBack(JsonRequest json, ReturnTarget returnTarget) {
-    return new ReturnCommand.HandBackReturn(
-        returnTarget.at().review(),
-        returnTarget.at().step(),
-        returnTarget.at().agency(),
-        json.narrative("reason"));
+  private ReturnCommand handBack(JsonRequest json) {
+    return new ReturnCommand.HandBackReturn(review, step, agency, json.narrative("reason"));
   }
 
   private static Map<String, Integer> revisionsSeen(JsonRequest json) {

@@ -31,7 +31,6 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint by which the business unit requests and chases the returns of one step. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/requests")
 public class ReturnRequestsResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 256 * 1024;
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
   @Inject ReturnRequestService returnRequestService;
@@ -46,7 +45,7 @@ public class ReturnRequestsResource extends AbstractResource {
   /** Executes the command selected by {@code do}, and reports who was emailed. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public Response send(JsonRequest json) {
     TenantUser user = user();
     CaseView view = openCase();

@@ -30,13 +30,11 @@ import org.candour.http.RateLimited;
 /** REST endpoint for adding a review that began outside the service. */
 @Path("partnerships/{partnership}/under-way")
 public class UnderWayResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 256 * 1024;
-
   @Inject UnderWayService underWayService;
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   public Response add(JsonRequest json) {
     AddReviewUnderWay command = command(json);
@@ -48,7 +46,7 @@ public class UnderWayResource extends AbstractResource {
   @POST
   @Path("preview")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public UnderWayPreviewResponse preview(JsonRequest json) {
     return UnderWayPreviewResponse.of(found(underWayService.preview(user(), command(json))));
   }

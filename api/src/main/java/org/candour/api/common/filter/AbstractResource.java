@@ -35,6 +35,12 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Produces(MediaType.APPLICATION_JSON)
 public abstract class AbstractResource {
+  /** Body size limit in bytes, enough for one narrative. */
+  protected static final int ONE_NARRATIVE = 128 * 1024;
+
+  /** Body size limit in bytes for a referral or entry, which may contain several narratives. */
+  protected static final int SEVERAL_NARRATIVES = 256 * 1024;
+
   // The ids in the URL. Each is empty if the path has no such parameter.
   @PathParam("partnership")
   @DefaultValue("")

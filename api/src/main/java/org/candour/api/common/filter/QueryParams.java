@@ -2,9 +2,11 @@ package org.candour.api.common.filter;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonTimes;
+import org.candour.api.common.json.WireCodes;
 import org.candour.application.work.worklist.ChangeCursor;
 import org.candour.domain.time.EventTime;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,7 @@ public final class QueryParams {
 
   private static int positive(String name, String given) {
     if (!given.matches("[1-9][0-9]{0,5}")) {
-      throw InvalidRequestException.of(name, "“" + name + "” must be a whole number, 1 or more.");
+      throw invalid(name, "must be a whole number, 1 or more.");
     }
     return Integer.parseInt(given);
   }
@@ -33,30 +35,22 @@ public final class QueryParams {
   /** Parses a non-negative integer, defaulting to 0. */
   public static long nonNegative(String name, @Nullable String given) {
     if (given != null && !given.matches("[0-9]{1,15}")) {
-      throw InvalidRequestException.of(name, "“" + name + "” must be a whole number, 0 or more.");
+      throw invalid(name, "must be a whole number, 0 or more.");
     }
     return given == null ? 0 : Long.parseLong(given);
   }
 
   /** Parses a cursor from an earlier response, or 0 for the beginning. */
   public static Optional<ChangeCursor> cursor(String name, @Nullable String given) {
+    String requirement = "must be the “mark” from an earlier response, or 0.";
     return Optional.ofNullable(given)
-        .map(
-            text ->
-                ChangeCursor.of(text)
-                    .orElseThrow(
-                        () ->
-                            InvalidRequestException.of(
-                                name,
-                                "“"
-                                    + name
-                                    + "” must be the “mark” from an earlier response, or 0.")));
+        .map(text -> ChangeCursor.of(text).orElseThrow(() -> invalid(name, requirement)));
   }
 
   /** Parses {@code true} or {@code false}, defaulting to false. */
   public static boolean flag(String name, @Nullable String given) {
     if (given != null && !given.equals("true") && !given.equals("false")) {
-      throw InvalidRequestException.of(name, "“" + name + "” must be true or false.");
+      throw invalid(name, "must be true or false.");
     }
     return "true".equals(given);
   }
@@ -67,10 +61,7 @@ public final class QueryParams {
         .map(
             text ->
                 JsonTimes.day(text)
-                    .orElseThrow(
-                        () ->
-                            InvalidRequestException.of(
-                                name, "“" + name + "” must be a valid date, such as 2026-01-14.")));
+                    .orElseThrow(() -> invalid(name, "must be a valid date, such as 2026-01-14.")));
   }
 
   /**
@@ -83,16 +74,25 @@ public final class QueryParams {
 
   private static EventTime moment(String name, String text) {
     return JsonTimes.read(text.replace(' ', '+'))
-        .orElseThrow(
-            () ->
-                InvalidRequestException.of(
-                    name, "“" + name + "” is not a valid date or time. " + JsonTimes.FORMAT_HINT));
+        .orElseThrow(() -> invalid(name, "is not a valid date or time. " + JsonTimes.FORMAT_HINT));
   }
 
   private static Instant past(String name, EventTime when, Instant now) {
     if (when.start().isAfter(now)) {
-      throw InvalidRequestException.of(name, "“" + name + "” must not be in the future.");
+      throw invalid(name, "must not be in the future.");
     }
     return when.last().isAfter(now) ? now : when.last();
+  }
+
+  /** Parses the code of an enum constant. */
+  public static <E extends Enum<E>> E oneOf(String name, String given, Class<E> type) {
+    Map<String, E> all = WireCodes.all(type);
+    return Optional.ofNullable(all.get(given))
+        .orElseThrow(
+            () -> invalid(name, "must be one of " + String.join(", ", all.keySet()) + "."));
+  }
+
+  private static InvalidRequestException invalid(String name, String message) {
+    return InvalidRequestException.of(name, "“" + name + "” " + message);
   }
 }

@@ -22,12 +22,8 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for the ordinary business of a meeting. */
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business")
 public class BusinessResource extends AbstractResource {
-
   private static final OutcomeResponses<BusinessView> RESPONSES =
       new OutcomeResponses<>(BusinessResponse::of, BusinessView::tag);
-
-  /** Body size limit in bytes. An entry may contain several narratives. */
-  static final int MAX_BODY_BYTES = 256 * 1024;
 
   @Inject BusinessService businessService;
   @Inject PublicationService publications;
@@ -41,7 +37,7 @@ public class BusinessResource extends AbstractResource {
   @POST
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public Response record(JsonRequest json) {
     TenantUser user = open().caller().user();
     BusinessCommand command = BusinessCommandParser.read(json);

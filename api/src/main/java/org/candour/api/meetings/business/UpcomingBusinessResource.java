@@ -38,7 +38,7 @@ public class UpcomingBusinessResource extends AbstractResource {
   /** Raises an item for the body's next meeting. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(BusinessResource.MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public Response raise(JsonRequest json) {
     TenantUser user = open().caller().user();
     BusinessCommand.AddItem command = BusinessCommandParser.addItem(json);

@@ -32,9 +32,6 @@ public class MinutesResource extends AbstractResource {
   private static final OutcomeResponses<MinutesView> RESPONSES =
       new OutcomeResponses<>(MinutesResponse::of, MinutesView::tag);
 
-  /** Body size limit in bytes, enough for one section's narrative. */
-  private static final int MAX_BODY_BYTES = 128 * 1024;
-
   @Inject MinutesService minutesService;
 
   /** Lists the minutes awaiting action by the caller. */
@@ -55,7 +52,7 @@ public class MinutesResource extends AbstractResource {
   @POST
   @Path(MEETING + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response write(JsonRequest json) {
     TenantUser user = user();
     view(body, meeting, Optional.empty());

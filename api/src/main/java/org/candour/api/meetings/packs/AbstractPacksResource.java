@@ -11,11 +11,19 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.Problem;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.api.common.problem.ProblemType;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.meetings.packs.PackView;
+import org.candour.domain.rule.Reason;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
@@ -50,14 +58,34 @@ public abstract class AbstractPacksResource extends AbstractResource {
     return PackResponse.of(found(packs.view(user(), target(), number)));
   }
 
-  /** Saves the caller's private note on a part of the pack. */
+  /**
+   * Saves the caller's private note on a part of the pack. Opens the pack first, because the
+   * response contains all of it and the access must be logged.
+   */
   @POST
   @Path("{number}/notes")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(PackNoteRequestHandler.MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   @Heavy
   public PackResponse note(@PathParam("number") int number, JsonRequest json) {
-    return PackNoteRequestHandler.save(packs, user(), target(), number, json);
+    TenantUser user = user();
+    int part = json.number("part");
+    String text = json.optionalLongText("text", PackService.MAX_NOTE_LENGTH).orElse("");
+    json.validate();
+    PackView pack = found(packs.view(user, target(), number));
+    Optional<String> key =
+        pack.parts().stream().skip(part - 1L).findFirst().map(PackView.Part::key);
+    return key.flatMap(partKey -> packs.note(user, target(), number, partKey, text))
+        .map(PackResponse::of)
+        .orElseThrow(AbstractPacksResource::noteRefused);
+  }
+
+  private static ProblemException noteRefused() {
+    Reason reason =
+        Reason.integrity("part", "You cannot add a note to this part of the pack.")
+            .withRemedy("Choose a part that you can see and that is about a case.");
+    return new ProblemException(
+        Problem.of(ProblemType.REFUSED, "The note was not saved.", List.of(reason)));
   }
 
   /** Requests generation of the PDF. */

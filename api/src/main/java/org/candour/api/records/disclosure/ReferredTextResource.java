@@ -19,8 +19,6 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for the business unit's list of shared text that may identify a person. */
 @Path("partnerships/{partnership}/text-to-check")
 public class ReferredTextResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 128 * 1024;
-
   @Inject ReferredTextService referredTextService;
 
   /** Names the text that was confirmed. */
@@ -33,7 +31,7 @@ public class ReferredTextResource extends AbstractResource {
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response confirm(JsonRequest json) {
     require(caller().canCheckSharedText());
     DisclosureCommand.ConfirmMatches command =

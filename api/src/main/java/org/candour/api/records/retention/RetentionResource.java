@@ -12,7 +12,6 @@ import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.TenantUser;
@@ -28,9 +27,6 @@ public class RetentionResource extends AbstractResource {
   private static final String CASE = "cases/{reference}";
   private static final String MEETING = "bodies/{body}/meetings/{meeting}";
 
-  /** Body size limit in bytes, enough for a narrative reason. */
-  private static final int MAX_BODY_BYTES = 128 * 1024;
-
   @Inject RetentionService retentionService;
   @Inject HistoryService historyService;
 
@@ -40,11 +36,9 @@ public class RetentionResource extends AbstractResource {
     TenantUser user = user();
     boolean knowsReferrals =
         !ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER));
-    return retentionService
-        .list(user, knowsReferrals)
-        .map(
-            all -> RetentionResponse.ListResponse.of(all, historyService.countDueForDisposal(user)))
-        .orElseThrow(ProblemException::notFound);
+    return RetentionResponse.ListResponse.of(
+        found(retentionService.list(user, knowsReferrals)),
+        historyService.countDueForDisposal(user));
   }
 
   /** Returns a case's retention status. */
@@ -58,7 +52,7 @@ public class RetentionResource extends AbstractResource {
   @POST
   @Path(CASE + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response onCase(JsonRequest json) {
     return act(new RetainedRecordId.Case(reference), json);
   }
@@ -74,7 +68,7 @@ public class RetentionResource extends AbstractResource {
   @POST
   @Path(MEETING + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response onMeeting(JsonRequest json) {
     return act(new RetainedRecordId.Meeting(body, meeting), json);
   }
@@ -93,7 +87,7 @@ public class RetentionResource extends AbstractResource {
   @POST
   @Path("people/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response onPerson(@QueryParam("person") @Nullable String person, JsonRequest json) {
     return act(person(person), json);
   }

@@ -26,8 +26,6 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for the reviewers and costs of a case's reviews. */
 @Path("partnerships/{partnership}/cases/{reference}/commission")
 public class CommissionResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 256 * 1024;
-
   @Inject CommissionService commissionService;
   @Inject EmailAvailability email;
 
@@ -38,7 +36,7 @@ public class CommissionResource extends AbstractResource {
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public Response execute(JsonRequest json) {
     CommissionView view = view();
     Map<String, List<Field>> questions =

@@ -21,8 +21,6 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for the documents of a review and the comments on their drafts. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/documents")
 public class ReviewDocumentsResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 128 * 1024;
-
   @Inject DocumentService documentService;
 
   @GET
@@ -38,7 +36,7 @@ public class ReviewDocumentsResource extends AbstractResource {
   @POST
   @Path("{document}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response write(@PathParam("document") String document, JsonRequest json) {
     TenantUser user = caller().user();
     CommentCommand command = CommentCommandParser.read(json, review, document);

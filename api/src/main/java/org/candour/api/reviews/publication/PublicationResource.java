@@ -20,8 +20,6 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for what a case publishes. */
 @Path("partnerships/{partnership}/cases/{reference}/publication")
 public class PublicationResource extends AbstractResource {
-  private static final int MAX_BODY_BYTES = 256 * 1024;
-
   @Inject PublicationService publications;
 
   @GET
@@ -34,7 +32,7 @@ public class PublicationResource extends AbstractResource {
   @POST
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public Response write(JsonRequest json) {
     Caller caller = caller();
     PublicationCommand command = PublicationCommandParser.read(json, caller.framework());

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.cases.ReviewProgressResponse;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.common.lists.ListRows;
 import org.candour.engine.tasks.Task;
 
@@ -27,7 +27,7 @@ public record OpenTaskResponse(
   static OpenTaskResponse of(String reference, Task task) {
     return new OpenTaskResponse(
         reference,
-        ReviewProgressResponse.present(task.review()),
+        JsonResponse.nonEmpty(task.review()),
         task.step(),
         task.name(),
         task.owner().code(),

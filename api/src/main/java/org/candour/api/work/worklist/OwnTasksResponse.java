@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.cases.ReviewProgressResponse;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.home.HomeService;
@@ -35,7 +34,7 @@ public record OwnTasksResponse(
       return new Row(
           task.kind().code(),
           task.name(),
-          ReviewProgressResponse.present(task.reference()),
+          JsonResponse.nonEmpty(task.reference()),
           task.path(),
           task.timing().dueBefore(),
           task.timing().overdue(),

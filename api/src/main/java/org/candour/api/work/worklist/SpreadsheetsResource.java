@@ -9,17 +9,12 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.ApiVersionFallbacks;
-import org.candour.api.common.json.InvalidRequestException;
-import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.reporting.comparison.ReportingPeriodParser;
 import org.candour.application.common.command.InclusiveDateRange;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.ReviewStatisticsWorkbook;
@@ -47,7 +42,7 @@ public class SpreadsheetsResource extends AbstractResource {
   @RateLimited(RateLimit.EXPORT)
   public Response cases(@QueryParam("text") @DefaultValue("") String text) {
     return DownloadResponses.workbook(
-        listService.casesFile(tenantUser(), text, CaseListFilter.NONE, List.of()));
+        listService.casesFile(caller().user(), text, CaseListFilter.NONE, List.of()));
   }
 
   /** Exports deadlines, soonest first. */
@@ -60,9 +55,9 @@ public class SpreadsheetsResource extends AbstractResource {
     ListRows.WorkFilter wanted =
         new ListRows.WorkFilter(
             QueryParams.flag("mine", mineParam),
-            parseEnum("due", due, ListRows.WorkFilter.Due.class),
+            QueryParams.oneOf("due", due, ListRows.WorkFilter.Due.class),
             WorkListResource.ownership(header(ApiVersionFallbacks.HEADER)));
-    return DownloadResponses.workbook(listService.dueFile(tenantUser(), wanted));
+    return DownloadResponses.workbook(listService.dueFile(caller().user(), wanted));
   }
 
   /** Exports the actions arising from reviews. */
@@ -78,9 +73,9 @@ public class SpreadsheetsResource extends AbstractResource {
         new ActionSearchCriteria(
             agency,
             type,
-            parseEnum("which", which, ActionSearchCriteria.ProgressFilter.class),
+            QueryParams.oneOf("which", which, ActionSearchCriteria.ProgressFilter.class),
             text);
-    return DownloadResponses.workbook(actionService.file(tenantUser(), criteria));
+    return DownloadResponses.workbook(actionService.file(caller().user(), criteria));
   }
 
   /**
@@ -94,7 +89,7 @@ public class SpreadsheetsResource extends AbstractResource {
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
     InclusiveDateRange period = ReportingPeriodParser.of(from, to, now());
     return comparisonService
-        .liveReferrals(tenantUser(), period)
+        .liveReferrals(caller().user(), period)
         .map(
             figures ->
                 new SpreadsheetDownload(
@@ -102,19 +97,5 @@ public class SpreadsheetsResource extends AbstractResource {
                     new ReviewStatisticsWorkbook(figures)))
         .map(DownloadResponses::workbook)
         .orElseThrow(ProblemException::notFound);
-  }
-
-  private TenantUser tenantUser() {
-    return caller().user();
-  }
-
-  private static <E extends Enum<E>> E parseEnum(String name, String given, Class<E> type) {
-    Map<String, E> all = WireCodes.all(type);
-    return Optional.ofNullable(all.get(given))
-        .orElseThrow(
-            () ->
-                InvalidRequestException.of(
-                    name,
-                    "“" + name + "” must be one of " + String.join(", ", all.keySet()) + "."));
   }
 }

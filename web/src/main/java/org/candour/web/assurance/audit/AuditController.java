@@ -23,6 +23,7 @@ import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.audit.AuditFields;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
@@ -252,6 +253,7 @@ public class AuditController extends AbstractPageController {
   }
 
   private Page layout(AuditView view, String title) {
-    return AuditLayout.of(view, title, homeService);
+    return CaseHeader.forSoleRequest(
+        CaseHeader.subpage(view.caseView(), title), view.caseView(), homeService);
   }
 }

@@ -9,13 +9,16 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.candour.application.assurance.audit.AuditFormView;
 import org.candour.application.assurance.audit.AuditService;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AuditCommand;
 import org.candour.application.work.home.HomeService;
 import org.candour.engine.audit.Audit;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -77,10 +80,7 @@ public class AuditFormController extends AbstractTaskController {
     return AuditAnswerFields.flow(
             audit,
             form ->
-                new FormPage(
-                    "audit/form.vm",
-                    AuditLayout.of(view.of(), title, homeService),
-                    AuditFormPage.toAnswer(view)))
+                new FormPage("audit/form.vm", layout(view, title), AuditFormPage.toAnswer(view)))
         .editing(AuditAnswerFields.prefill(audit, view::to))
         .check(data -> AuditAnswerFields.contradictions(audit, data));
   }
@@ -119,9 +119,14 @@ public class AuditFormController extends AbstractTaskController {
             form ->
                 new FormPage(
                     "audit/moderation.vm",
-                    AuditLayout.of(view.of(), "Moderate a self-assessment", homeService),
+                    layout(view, "Moderate a self-assessment"),
                     AuditFormPage.toModerate(view)))
         .editing(AuditAnswerFields.prefill(view.of().audit(), view::moderatedAnswer));
+  }
+
+  private Page layout(AuditFormView view, String title) {
+    CaseView matter = view.of().caseView();
+    return CaseHeader.forSoleRequest(CaseHeader.subpage(matter, title), matter, homeService);
   }
 
   private static List<AuditCommand.Given> answers(AuditFormView view, FormData data) {

@@ -1,11 +1,14 @@
 package org.candour.web.cases.access;
 
+import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 
 /** Links to the declarations for a case that lead back to the page that the user came from. */
@@ -22,6 +25,11 @@ public final class DeclarationLinks {
   /** Returns the URL of the caller's own declarations. */
   public static String url(Caller caller, String reference, String returnTo) {
     return CaseHeader.url(caller, reference) + "/declare?next=" + Urls.encode(returnTo);
+  }
+
+  /** Redirects the reader of a case to their declarations. */
+  public static Response redirect(CaseView view, String returnTo) {
+    return PageResponses.redirectTo(url(view.caller(), view.reference(), returnTo));
   }
 
   /** Returns the URL at which the business unit records another person's declarations. */

@@ -48,7 +48,7 @@ public class CorrectionController extends AbstractPageController {
         .reloading(() -> form(data).flow())
         .submit(
             data,
-            options -> caseService.execute(user(), reference, form.command(), options),
+            onCase(form::command),
             CaseHeader.url(form.view().caller(), reference) + "/history",
             FlashMessage.CORRECTED);
   }

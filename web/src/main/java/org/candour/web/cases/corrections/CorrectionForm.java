@@ -26,7 +26,6 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.cases.DependentSteps;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.DateWarnings;
@@ -190,8 +189,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   private List<Pick> picks() {
     List<Pick> picks = new ArrayList<>();
 
-    fields()
-        .forEach(f -> picks.add(pick(f.id(), f.label() + ": " + AnswerLine.format(f, answer(f)))));
+    fields().forEach(f -> picks.add(pick(f.id(), f.label() + ": " + f.displayText(answer(f)))));
     if (entry.mayChangeTime()) {
       picks.add(pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().when()));
     }
@@ -217,14 +215,12 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
 
   private String before() {
     return field()
-        .map(f -> AnswerLine.format(f, answer(f)))
+        .map(f -> f.displayText(answer(f)))
         .orElse(correctsEventTime() ? entry.corrected().when() : "");
   }
 
   private String after() {
-    return value()
-        .map(v -> field().map(f -> AnswerLine.format(f, v)).orElse(v.displayText()))
-        .orElse("");
+    return value().map(v -> field().map(f -> f.displayText(v)).orElse(v.displayText())).orElse("");
   }
 
   private Optional<Value> value() {

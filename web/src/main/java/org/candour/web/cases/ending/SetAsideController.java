@@ -81,11 +81,7 @@ public class SetAsideController extends AbstractPageController {
     CaseView view = openCase();
     return flow(view)
         .reloading(() -> flow(openCase()))
-        .submit(
-            data,
-            options -> caseService.execute(user(), reference, command(data), options),
-            CaseHeader.url(view),
-            FlashMessage.RECORDED);
+        .submit(data, onCase(() -> command(data)), CaseHeader.url(view), FlashMessage.RECORDED);
   }
 
   /** A form from an earlier release gives no cause, and means a mistake. */

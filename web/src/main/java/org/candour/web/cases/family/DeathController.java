@@ -75,9 +75,7 @@ public class DeathController extends AbstractPageController {
     return withdrawalFlow(view)
         .submit(
             data,
-            options ->
-                caseService.execute(
-                    user(), reference, new FamilyCommand.WithdrawDeath(MEMBER.get(data)), options),
+            onCase(() -> new FamilyCommand.WithdrawDeath(MEMBER.get(data))),
             CaseHeader.url(view),
             FlashMessage.DEATH_WITHDRAWN);
   }

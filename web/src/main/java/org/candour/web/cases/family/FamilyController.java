@@ -119,7 +119,7 @@ public class FamilyController extends AbstractPageController {
     }
     return flow.submit(
         data,
-        options -> caseService.execute(user(), reference, command.get(), options),
+        onCase(command::get),
         after ->
             PageResponses.redirectTo(
                 data.is("then", "subject") ? subjectUrl(after, form) : url,
@@ -163,7 +163,7 @@ public class FamilyController extends AbstractPageController {
     return form.flow()
         .submit(
             data,
-            options -> caseService.execute(user(), reference, command.get(), options),
+            onCase(command::get),
             url,
             form.isWithdrawing() ? FlashMessage.SUBJECT_WITHDRAWN : saved);
   }
@@ -181,9 +181,7 @@ public class FamilyController extends AbstractPageController {
     return removal(view, member)
         .submit(
             data,
-            options ->
-                caseService.execute(
-                    user(), reference, new FamilyCommand.RemoveRelative(member), options),
+            onCase(() -> new FamilyCommand.RemoveRelative(member)),
             FamilyPage.url(view),
             FlashMessage.RELATIVE_REMOVED);
   }

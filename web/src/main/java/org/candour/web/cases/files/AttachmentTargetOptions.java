@@ -154,8 +154,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
         ? "The referral"
         : caseView
             .assessment()
-            .review(key.review())
-            .flatMap(review -> review.step(key.step()))
+            .step(key.review(), key.step())
             .map(step -> describe(step, agency, caseView))
             .orElse("A task in this case");
   }

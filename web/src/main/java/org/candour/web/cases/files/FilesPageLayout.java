@@ -53,12 +53,11 @@ record FilesPageLayout(
   }
 
   private static FilesPageLayout of(FilesView view, MeetingView meeting) {
-    String base =
-        MeetingPage.address(view.caller(), meeting.status().body(), meeting.status().meeting());
+    String base = MeetingPage.address(meeting);
     return new FilesPageLayout(
         MeetingPage.subpage(view.caller(), meeting, TITLE),
         List.of(),
-        meeting.status().bodyName() + ", " + meeting.status().startsAt().displayText(),
+        MeetingPage.title(meeting),
         base + PATH,
         base);
   }

@@ -20,7 +20,7 @@ public class CaseHistoryController extends AbstractPageController {
     CaseOverviewService.CaseHistory history = found(caseOverviewService.history(user(), reference));
     CaseView view = history.view();
     if (!view.toDeclare().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(view.caller(), view);
+      return CaseHeader.redirectToDeclarations(view);
     }
     NotesPanel panel = NotesPanel.of(view, history.notes(), false, LondonTime.dayOf(now()));
     return HistoryTab.flow(view, panel).show();

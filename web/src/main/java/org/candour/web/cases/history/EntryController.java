@@ -19,8 +19,7 @@ public class EntryController extends AbstractPageController {
   public Response show(@PathParam("place") long sequence) {
     CaseView view = openCase(ReadKind.HISTORY);
     if (!view.toDeclare().isEmpty()) {
-      String here = HistoryItem.url(CaseHeader.url(view), sequence);
-      return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
+      return DeclarationLinks.redirect(view, HistoryItem.url(CaseHeader.url(view), sequence));
     }
     return PageResponses.show(
         "cases/entry.vm",

@@ -4,9 +4,8 @@ import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
-import org.candour.web.common.Urls;
+import org.candour.web.cases.HistoryItem;
 
 /**
  * View model of a case's shared notes, with the form to add one.
@@ -36,9 +35,6 @@ public record SharedNotesPanel(boolean visible, boolean canAdd, List<Line> notes
         note.text(),
         note.author() + ", " + note.role(),
         LondonTime.format(note.at()),
-        correctable
-            ? CaseHeader.url(view)
-                + Urls.of("history", Long.toString(note.entry().sequence()), "correct")
-            : "");
+        correctable ? HistoryItem.url(view, note.entry().sequence(), "correct") : "");
   }
 }

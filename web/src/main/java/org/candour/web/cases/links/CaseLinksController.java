@@ -31,7 +31,7 @@ public class CaseLinksController extends AbstractPageController {
     CaseView view = links.view();
     return view.toDeclare().isEmpty()
         ? flow(links).show()
-        : CaseHeader.redirectToDeclarations(view.caller(), view);
+        : CaseHeader.redirectToDeclarations(view);
   }
 
   @POST

@@ -111,10 +111,7 @@ public class MattersController extends AbstractPageController {
         Page.of(caller, MenuSection.BUSINESS, "Add: " + type.name())
             .withBreadcrumbs(
                 business(caller), Link.to(type.matter().orElseThrow().register(), back));
-    List<Question> questions =
-        type.referral().askedQuestions().stream()
-            .map(question -> Question.of(question, form.data(), form.errors()))
-            .toList();
+    List<Question> questions = Question.all(type.referral().askedQuestions(), form);
     return new FormPage(
         "matters/open.vm", layout, new OpeningView(type.name(), back + "/open", back, questions));
   }

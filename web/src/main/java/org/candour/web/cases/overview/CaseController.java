@@ -52,7 +52,7 @@ public class CaseController extends AbstractPageController {
     CaseView view = overview.view();
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(caller, view);
+      return CaseHeader.redirectToDeclarations(view);
     }
     Page frame = CaseHeader.page(caller, view.title());
     if (view.isLimited()) {
@@ -97,7 +97,6 @@ public class CaseController extends AbstractPageController {
                     matter, view, matterService.openableCases(view.caller().user(), matter)));
   }
 
-  /** An agency contact whose only request this is gets no menu. */
   private Response showLimited(CaseTaskList tasks) {
     CaseView view = tasks.view();
     Caller caller = view.caller();
@@ -108,10 +107,7 @@ public class CaseController extends AbstractPageController {
     Page frame =
         Page.of(
             caller, MenuSection.CASES, requests.isEmpty() ? view.title() : "Information request");
-    boolean only =
-        frame.agencyContact()
-            && homeService.soleRequest(caller.user()).equals(Optional.of(view.reference()));
-    Page layout = only ? frame.withoutNavigation() : frame;
+    Page layout = CaseHeader.forSoleRequest(frame, view, homeService);
     LimitedCasePage page =
         LimitedCasePage.of(tasks, requests, homeService.contact(caller.user(), view.reference()));
     return matterPage(view)
@@ -158,11 +154,7 @@ public class CaseController extends AbstractPageController {
     CaseView view = openCase();
     return view.toDeclare().isEmpty()
         ? PageResponses.redirectTo(new TaskLinks(view).url(review, step))
-        : PageResponses.redirectTo(
-            DeclarationLinks.url(
-                view.caller(),
-                view.reference(),
-                CaseHeader.url(view) + Urls.of("task", review, step)));
+        : DeclarationLinks.redirect(view, CaseHeader.url(view) + Urls.of("task", review, step));
   }
 
   private Response showSubpage(String template, String title, Function<CaseView, Record> page) {
@@ -172,6 +164,6 @@ public class CaseController extends AbstractPageController {
             "cases/" + template + ".vm",
             CaseHeader.subpage(view, view.title() + ": " + title),
             page.apply(view))
-        : CaseHeader.redirectToDeclarations(view.caller(), view);
+        : CaseHeader.redirectToDeclarations(view);
   }
 }

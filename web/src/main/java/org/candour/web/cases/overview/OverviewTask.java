@@ -54,8 +54,7 @@ public record OverviewTask(
     LocalDate today = LondonTime.dayOf(now);
     Optional<String> group =
         view.assessment()
-            .review(task.review())
-            .flatMap(review -> review.step(task.step()))
+            .step(task.review(), task.step())
             .flatMap(step -> step.takenBy(view.assessment().facts()))
             .filter(
                 party ->

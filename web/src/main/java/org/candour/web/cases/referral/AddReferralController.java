@@ -71,7 +71,7 @@ public class AddReferralController extends AbstractPageController {
     CaseView opened = found(caseService.view(user(), target));
     return opened.toDeclare().isEmpty()
         ? action.apply(new AddReferralForm(referral, view.sent().orElseThrow(), opened))
-        : CaseHeader.redirectToDeclarations(view.caller(), opened);
+        : CaseHeader.redirectToDeclarations(opened);
   }
 
   /** A referral that was decided while the form was open, and the warnings typed in that form. */

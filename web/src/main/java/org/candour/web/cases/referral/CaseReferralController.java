@@ -57,7 +57,7 @@ public class CaseReferralController extends AbstractPageController {
   public Response show(@PathParam("place") long place) {
     CaseView view = openCase();
     if (!view.toDeclare().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(view.caller(), view);
+      return CaseHeader.redirectToDeclarations(view);
     }
     CaseReferral referral = found(view.referrals().find(place));
     return PageResponses.show(

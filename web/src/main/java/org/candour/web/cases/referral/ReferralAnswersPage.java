@@ -95,7 +95,7 @@ public record ReferralAnswersPage(
             .toList();
     return form.into()
         .filter(view -> !lines.isEmpty())
-        .map(view -> CaseHeader.url(view.caller(), view.reference()) + "/facts")
+        .map(view -> CaseHeader.url(view) + "/facts")
         .map(href -> new Part("Case details already recorded", href, lines));
   }
 

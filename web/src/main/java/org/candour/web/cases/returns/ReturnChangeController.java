@@ -99,54 +99,38 @@ public class ReturnChangeController extends AbstractReturnController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response change(FormData data) {
     CaseView view = open();
-    boolean mailServer = tab.sendsEmail(view.caller());
     FormFlow flow = flow(view);
     return flow.ifValid(
-        data,
-        () ->
-            switch (CHANGE.get(data)) {
-              case CONTACT ->
-                  submitForUnit(
-                      view,
-                      flow,
-                      data,
-                      () ->
-                          new ReturnChangeCommand.ChangeReturnContact(
-                              review,
-                              step,
-                              agency,
-                              data.person(PERSON.name()),
-                              newContact(data).read(),
-                              mailServer),
-                      FlashMessage.REQUEST_REPEATED);
-              case DATE ->
-                  submitForUnit(
-                      view,
-                      flow,
-                      data,
-                      () ->
-                          new ReturnChangeCommand.ChangeReturnDueDate(
-                              review, step, agency, UNTIL.get(data), WHY.get(data)),
-                      FlashMessage.RETURN_DUE_DATE);
-              case NIL ->
-                  submitForUnit(
-                      view,
-                      flow,
-                      data,
-                      () ->
-                          new ReturnChangeCommand.RecordNilReturn(
-                              review, step, agency, ANSWER.get(data), GIVEN_BY.get(data)),
-                      FlashMessage.NIL_RETURN_RECORDED);
-              default ->
-                  submitForUnit(
-                      view,
-                      flow,
-                      data,
-                      () ->
-                          new ReturnChangeCommand.CloseReturn(
-                              review, step, agency, REASON.get(data)),
-                      FlashMessage.RETURN_CLOSED);
-            });
+        data, () -> submitForUnit(view, flow, data, () -> command(view, data), message(data)));
+  }
+
+  private ReturnChangeCommand command(CaseView view, FormData data) {
+    return switch (CHANGE.get(data)) {
+      case CONTACT ->
+          new ReturnChangeCommand.ChangeReturnContact(
+              review,
+              step,
+              agency,
+              data.person(PERSON.name()),
+              newContact(data).read(),
+              tab.sendsEmail(view.caller()));
+      case DATE ->
+          new ReturnChangeCommand.ChangeReturnDueDate(
+              review, step, agency, UNTIL.get(data), WHY.get(data));
+      case NIL ->
+          new ReturnChangeCommand.RecordNilReturn(
+              review, step, agency, ANSWER.get(data), GIVEN_BY.get(data));
+      default -> new ReturnChangeCommand.CloseReturn(review, step, agency, REASON.get(data));
+    };
+  }
+
+  private static FlashMessage message(FormData data) {
+    return switch (CHANGE.get(data)) {
+      case CONTACT -> FlashMessage.REQUEST_REPEATED;
+      case DATE -> FlashMessage.RETURN_DUE_DATE;
+      case NIL -> FlashMessage.NIL_RETURN_RECORDED;
+      default -> FlashMessage.RETURN_CLOSED;
+    };
   }
 
   private CaseView open() {

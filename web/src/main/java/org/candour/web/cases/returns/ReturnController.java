@@ -261,13 +261,9 @@ public class ReturnController extends AbstractTaskController {
         NilReturnPage.of(view, option, files(view)));
   }
 
-  /** An agency contact whose only request this is gets no menu. */
   private Page layout(ReturnView view, String title) {
-    Page layout = CaseHeader.subpage(view.inCase(), title);
-    TenantUser user = view.inCase().caller().user();
-    return layout.agencyContact() && homeService.soleRequest(user).equals(Optional.of(reference))
-        ? layout.withoutNavigation()
-        : layout;
+    return CaseHeader.forSoleRequest(
+        CaseHeader.subpage(view.inCase(), title), view.inCase(), homeService);
   }
 
   private List<FileView> files(ReturnView view) {

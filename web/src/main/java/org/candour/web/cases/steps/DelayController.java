@@ -84,12 +84,7 @@ public class DelayController extends AbstractTaskController {
             endFlow(view, review)
                 .submit(
                     data,
-                    options ->
-                        caseService.execute(
-                            user(),
-                            reference,
-                            new DelayCommand.EndDelay(review, ENDED.get(data)),
-                            options),
+                    onCase(() -> new DelayCommand.EndDelay(review, ENDED.get(data))),
                     overview(view, review),
                     FlashMessage.RECORDED));
   }

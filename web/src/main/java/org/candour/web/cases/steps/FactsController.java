@@ -57,7 +57,7 @@ public class FactsController extends AbstractTaskController {
             form.flow()
                 .submit(
                     data,
-                    options -> caseService.execute(user(), reference, form.command(), options),
+                    onCase(form::command),
                     CaseHeader.url(view.caller(), reference),
                     FlashMessage.FACTS));
   }

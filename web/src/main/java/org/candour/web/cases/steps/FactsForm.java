@@ -17,6 +17,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.FactUse;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.CommandOptionFields;
@@ -27,7 +28,6 @@ import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.common.form.LastEditor;
 import org.candour.web.common.form.ParsedField;
 import org.candour.web.common.form.Question;
 
@@ -121,7 +121,7 @@ record FactsForm(CaseView view, FormData formData, List<Field> fields, EditedAns
 
   /** Returns an error for each fact that another user changed while this form was open. */
   private List<FieldError> concurrentEdits() {
-    return edits().conflicts(field -> new LastEditor(view).on(field.id()));
+    return edits().conflicts(field -> lastEditor(field.id()));
   }
 
   List<FieldError> errors() {
@@ -153,5 +153,19 @@ record FactsForm(CaseView view, FormData formData, List<Field> fields, EditedAns
 
   private Map<String, Value> changed() {
     return edits().changes();
+  }
+
+  /** Names who last recorded a fact, capitalised to start a sentence. */
+  private String lastEditor(String fact) {
+    return view.history().stream()
+        .filter(entry -> entry.event().answers().containsKey(fact))
+        .reduce((earlier, later) -> later)
+        .map(entry -> entry.metadata().by().person())
+        .map(
+            person ->
+                person.equals(view.caller().user().person())
+                    ? "You"
+                    : PersonNames.nameOf(view.names(), person, "Another user"))
+        .orElse("Another user");
   }
 }

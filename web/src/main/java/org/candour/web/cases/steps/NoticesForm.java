@@ -67,11 +67,7 @@ record NoticesForm(
   }
 
   private NoticesPage.Notice describe(NoticeView notice) {
-    Step step =
-        view.assessment()
-            .review(notice.review())
-            .flatMap(review -> review.type().step(notice.step()))
-            .orElseThrow();
+    Step step = view.assessment().stepDefinition(notice.review(), notice.step()).orElseThrow();
     List<String> hint = new ArrayList<>(step.labels().guidance());
     List<String> manual = new ArrayList<>(notice.manualRecipients());
     if (canEmail(notice)) {

@@ -55,7 +55,7 @@ public class RecordConfirmationController extends AbstractTaskController {
                 .reloading(() -> flow(openCase()))
                 .submit(
                     data,
-                    options -> caseService.execute(user(), reference, command(data), options),
+                    onCase(() -> command(data)),
                     CaseHeader.url(view.caller(), reference),
                     FlashMessage.RECORDED));
   }

@@ -27,6 +27,9 @@ import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.work.reminders.NoticeService;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.pathway.PublicationRules;
@@ -115,11 +118,7 @@ public class StepController extends AbstractTaskController {
     if (!act.equals(DO)) {
       return Optional.empty();
     }
-    Optional<String> opens =
-        view.assessment()
-            .review(review)
-            .flatMap(found -> found.type().step(step))
-            .flatMap(Step::opens);
+    Optional<String> opens = view.assessment().stepDefinition(review, step).flatMap(Step::opens);
     if (opens.isPresent()) {
       return Optional.of(caseUrl(view) + Urls.of("reviews", "open", opens.get()));
     }
@@ -228,11 +227,7 @@ public class StepController extends AbstractTaskController {
   private boolean isPublishedByRelease(CaseView view) {
     return PublicationView.isAvailable(view)
         && ReleaseStatus.of(review, step, view.history()).editions().isEmpty()
-        && view.assessment()
-            .review(review)
-            .flatMap(found -> found.type().step(step))
-            .flatMap(PublicationRules::of)
-            .isPresent();
+        && view.assessment().stepDefinition(review, step).flatMap(PublicationRules::of).isPresent();
   }
 
   /** Returns the questions that the signed-off report answers, if this step sends one. */
@@ -299,8 +294,7 @@ public class StepController extends AbstractTaskController {
     rest.fields().remove(FormFlow.DRAFT_FIELD);
     return flow.submit(
         data,
-        options ->
-            caseService.execute(user(), reference, plan.get().command().orElseThrow(), options),
+        onCase(() -> plan.get().command().orElseThrow()),
         updated -> flow(updated, rest).show(rest));
   }
 
@@ -320,7 +314,7 @@ public class StepController extends AbstractTaskController {
                         form.plan().flatMap(StepPlanFields::command).stream(), commands.stream())
                     .toList(),
                 options),
-        updated -> PageResponses.redirectTo(caseUrl(view), RecordedMessage.after(view, updated)));
+        updated -> PageResponses.redirectTo(caseUrl(view), confirmation(view, updated)));
   }
 
   private Optional<NoticesForm> noticesForm(CaseView view) {
@@ -342,7 +336,7 @@ public class StepController extends AbstractTaskController {
     return form.flow()
         .submit(
             data,
-            options -> caseService.execute(user(), reference, command, options),
+            onCase(() -> command),
             caseUrl(view),
             command.emailed().isEmpty() ? FlashMessage.RECORDED : FlashMessage.NOTICE);
   }
@@ -435,5 +429,24 @@ public class StepController extends AbstractTaskController {
     NotOfferedException(CaseView view) {
       this.view = view;
     }
+  }
+
+  /**
+   * Chooses the banner after a step is recorded. A report of something that broke a rule is saved
+   * without effect, which is not a success.
+   */
+  private static FlashMessage confirmation(CaseView before, CaseView after) {
+    long known = before.history().stream().mapToLong(JournalEntry::sequence).max().orElse(0);
+    boolean breach =
+        after.history().stream()
+            .filter(entry -> entry.sequence() > known && !entry.effective())
+            .flatMap(entry -> entry.verdict().marks().stream())
+            .anyMatch(flag -> flag.kind() == EntryFlag.Kind.BREACH);
+    List<JournalEntry> added =
+        after.history().stream().filter(entry -> entry.sequence() > known).toList();
+    if (!breach && added.size() == 1 && added.get(0).event() instanceof DecisionEvent.Agreed) {
+      return FlashMessage.RESPONSE_RECORDED;
+    }
+    return breach ? FlashMessage.NOT_COUNTED : FlashMessage.RECORDED;
   }
 }

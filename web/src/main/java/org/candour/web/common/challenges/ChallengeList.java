@@ -38,8 +38,7 @@ public record ChallengeList(String action, boolean canRaise, List<ChallengeCard>
   /** Returns those that a step waits for, and the answers that its owner should read. */
   public static ChallengeList atStep(CaseView view, String review, String step) {
     return view.assessment()
-        .review(review)
-        .flatMap(found -> found.type().step(step))
+        .stepDefinition(review, step)
         .map(found -> of(view).where(challenge -> challenge.concerns(review, found)))
         .orElse(NONE);
   }

@@ -14,11 +14,6 @@ public record AnswerLine(String label, String answer) {
 
   private static String format(Field field, Map<String, Value> values) {
     Value value = values.get(field.id());
-    return value == null ? "Not answered" : format(field, value);
-  }
-
-  /** Formats a value: a choice by its label, and a personal value by its content. */
-  public static String format(Field field, Value value) {
-    return field.displayText(value);
+    return value == null ? "Not answered" : field.displayText(value);
   }
 }

@@ -126,6 +126,11 @@ public record Question(
         errors);
   }
 
+  /** Builds the questions of a step or decision for a form. */
+  public static List<Question> all(List<PathwayQuestion> questions, FormView form) {
+    return questions.stream().map(question -> of(question, form.data(), form.errors())).toList();
+  }
+
   /** Builds an optional question that does not offer "Not known". */
   public static Question of(String name, Field field, FormView form) {
     return of(name, field, Optional.empty(), false, form.data(), form.errors());

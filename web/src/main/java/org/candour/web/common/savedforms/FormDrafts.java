@@ -82,7 +82,7 @@ public class FormDrafts {
         .orElse("");
   }
 
-  private static Stream<String> queryParts(HttpServletRequest request) {
+  static Stream<String> queryParts(HttpServletRequest request) {
     return Stream.ofNullable(request.getQueryString())
         .flatMap(query -> Stream.of(query.split("&", -1)));
   }

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.application.common.crypto.Secret;
 import org.candour.application.people.auth.SavedForm;
 import org.candour.application.people.auth.SavedFormService;
@@ -104,8 +103,7 @@ public class SavedForms {
    */
   public static String urlOf(HttpServletRequest request) {
     String query =
-        Stream.ofNullable(request.getQueryString())
-            .flatMap(all -> Stream.of(all.split("&", -1)))
+        FormDrafts.queryParts(request)
             .filter(parameter -> !parameter.startsWith(FormInputRestorer.PARAMETER + "="))
             .collect(Collectors.joining("&"));
     return request.getRequestURI() + (query.isEmpty() ? "" : "?" + query);

@@ -78,9 +78,7 @@ public record SendPackPanel(
         byEmail.getOrDefault(true, List.of()),
         byEmail.getOrDefault(false, List.of()),
         dispatch.tasks().stream().map(task -> task(task, caller)).toList(),
-        dispatch.openQuestions().stream()
-            .map(question -> Question.of(question, form.data(), form.errors()))
-            .toList(),
+        Question.all(dispatch.openQuestions(), form),
         form.asksWhy() || dispatch.needsReason());
   }
 

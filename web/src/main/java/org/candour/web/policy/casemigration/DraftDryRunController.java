@@ -5,9 +5,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
-import java.net.URI;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftService;
@@ -88,8 +86,7 @@ public class DraftDryRunController extends AbstractPageController {
     require(caller.canReadDrafts());
     return draftService
         .open(caller.user())
-        .orElseThrow(
-            () -> new RedirectionException(Response.Status.SEE_OTHER, URI.create(draftUrl())));
+        .orElseThrow(() -> PageResponses.redirection(draftUrl()));
   }
 
   private static String name(DraftView draft) {

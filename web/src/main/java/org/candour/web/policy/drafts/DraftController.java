@@ -5,9 +5,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -73,8 +71,7 @@ public class DraftController extends AbstractPageController {
     if (command instanceof PolicyDraftCommand.ThrowAwayDrafts
         && outcome instanceof Outcome.NotFound) {
       // Already discarded, by another user or by a double submission.
-      throw new RedirectionException(
-          Response.Status.SEE_OTHER, URI.create(PolicyUrls.aside(caller)));
+      throw PageResponses.redirection(PolicyUrls.aside(caller));
     }
     return outcome;
   }

@@ -3,10 +3,7 @@ package org.candour.web.policy.parts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.NotFoundException;
-import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.WebApplicationException;
-import jakarta.ws.rs.core.Response;
-import java.net.URI;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import org.candour.application.common.request.Caller;
@@ -17,6 +14,7 @@ import org.candour.application.policy.DraftView;
 import org.candour.config.UploadContext;
 import org.candour.config.form.ParsedDraft;
 import org.candour.domain.time.LondonTime;
+import org.candour.web.common.PageResponses;
 
 /** Loads and parses the open draft for the business unit. */
 @ApplicationScoped
@@ -28,10 +26,7 @@ public class DraftLoader {
 
   /** Loads the draft. If there is none, redirects to the page that starts one. */
   public OpenDraft open(Caller caller) {
-    return open(
-        caller,
-        () ->
-            new RedirectionException(Response.Status.SEE_OTHER, URI.create(OpenDraft.url(caller))));
+    return open(caller, () -> PageResponses.redirection(OpenDraft.url(caller)));
   }
 
   /**
@@ -40,11 +35,7 @@ public class DraftLoader {
    */
   OpenDraft open(Caller caller, SectionEditRequest request) {
     return open(
-        caller,
-        () ->
-            new RedirectionException(
-                Response.Status.SEE_OTHER,
-                URI.create(request.startDraftUrl(OpenDraft.url(caller)))));
+        caller, () -> PageResponses.redirection(request.startDraftUrl(OpenDraft.url(caller))));
   }
 
   /**

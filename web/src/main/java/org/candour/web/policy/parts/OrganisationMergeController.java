@@ -4,14 +4,13 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
-import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.review.OrganisationMerge;
 import org.candour.web.common.AbstractPageController;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -67,13 +66,7 @@ public class OrganisationMergeController extends AbstractPageController {
 
   private static FormPage page(OpenDraft draft) {
     EditablePolicy policy =
-        draft
-            .read()
-            .text()
-            .orElseThrow(
-                () ->
-                    new RedirectionException(
-                        Response.Status.SEE_OTHER, URI.create(draft.chaptersUrl())));
+        draft.read().text().orElseThrow(() -> PageResponses.redirection(draft.chaptersUrl()));
     return new FormPage(
         "policy/parts/merge.vm",
         draft.page("Merge into another organisation"),

@@ -14,7 +14,6 @@ import org.candour.engine.text.FormattedEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.FormData;
 import org.candour.web.records.erasure.ErasureForm.Answer;
 
@@ -63,8 +62,8 @@ record CaseErasure(CaseView view, Caller caller) {
                     entry.sequence(),
                     field.id(),
                     field.label(),
-                    AnswerLine.format(
-                        field, entry.event().answers().getOrDefault(field.id(), new Value.Nil()))));
+                    field.displayText(
+                        entry.event().answers().getOrDefault(field.id(), new Value.Nil()))));
   }
 
   private List<Answer> all(JournalEntry entry) {

@@ -66,8 +66,7 @@ public class ActionPlanController extends AbstractPageController {
         .reloading(() -> addFlow(openToManage(), data))
         .submit(
             data,
-            options ->
-                caseService.execute(user(), reference, AddActionsForm.command(data), options),
+            onCase(() -> AddActionsForm.command(data)),
             ActionPlanPage.url(view),
             FlashMessage.RECORDED);
   }
@@ -86,7 +85,7 @@ public class ActionPlanController extends AbstractPageController {
     return form.flow()
         .submit(
             data,
-            options -> caseService.execute(user(), reference, form.command(data), options),
+            onCase(() -> form.command(data)),
             ActionPlanPage.url(form.view()),
             FlashMessage.RECORDED);
   }

@@ -96,9 +96,7 @@ record AppointReviewerForm(ReviewerSelection selection) {
             candidate().address().isEmpty(),
             unmetCriteria(),
             needsReason(),
-            questions().stream()
-                .map(question -> Question.of(question, form.data(), form.errors()))
-                .toList(),
+            Question.all(questions(), form),
             selection
                 .view()
                 .caseView()

@@ -55,7 +55,7 @@ public class ReviewerController extends AbstractTaskController {
     CommissionView view = open();
     CaseView caseView = view.caseView();
     if (!caseView.toDeclare().isEmpty()) {
-      return CaseHeader.redirectToDeclarations(caseView.caller(), caseView);
+      return CaseHeader.redirectToDeclarations(caseView);
     }
     return selection(view)
         .map(selection -> flow(selection, FormData.empty()).show())

@@ -119,12 +119,7 @@ public record ContactPage(
   private static LogLine line(ContactsView view, KnownEntry known) {
     String title =
         ReviewStepKey.from(known.event())
-            .flatMap(
-                key ->
-                    view.caseView()
-                        .assessment()
-                        .review(key.review())
-                        .flatMap(review -> review.type().step(key.step())))
+            .flatMap(key -> view.caseView().assessment().stepDefinition(key.review(), key.step()))
             .map(step -> step.taskName() + ": " + outcome(known).toLowerCase(Locale.UK))
             .orElse("Call, visit or letter");
     return new LogLine(

@@ -172,13 +172,7 @@ public class ContactsController extends AbstractTaskController {
 
   private Response submit(
       FormFlow flow, FormData data, Supplier<CaseCommand> command, String nextUrl) {
-    return thenNextTask(
-        () ->
-            flow.submit(
-                data,
-                options -> caseService.execute(user(), reference, command.get(), options),
-                nextUrl,
-                FlashMessage.RECORDED));
+    return thenNextTask(() -> flow.submit(data, onCase(command), nextUrl, FlashMessage.RECORDED));
   }
 
   private static FamilyContactDetailsForm detailsForm(ContactsView view, String member) {

@@ -52,8 +52,7 @@ public record DocumentCard(
     Step step = document.document().step();
     boolean doneOutside =
         view.assessment()
-            .review(document.review())
-            .flatMap(review -> review.step(step.id()))
+            .step(document.review(), step.id())
             .filter(StepStatus::doneOutside)
             .isPresent();
     return doneOutside ? "a copy of what was done outside Candour" : step.owner().displayText();

@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
@@ -149,9 +148,8 @@ public class DocumentController extends AbstractTaskController {
   private FormPage documentPage(DocumentsView documents, FormView form) {
     CaseView view = documents.caseView();
     if (!view.toDeclare().isEmpty()) {
-      throw new RedirectionException(
-          PageResponses.redirectTo(
-              DeclarationLinks.url(view.caller(), reference, url(view.caller()))));
+      throw PageResponses.redirection(
+          DeclarationLinks.url(view.caller(), reference, url(view.caller())));
     }
     DocumentView shown = found(documents.find(review, document));
     List<String> missing = documentService.missingSections(documents, shown).orElse(List.of());

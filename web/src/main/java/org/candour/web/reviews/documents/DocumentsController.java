@@ -24,8 +24,7 @@ public class DocumentsController extends AbstractPageController {
     FilesView files = found(attachments.list(user(), new AttachmentTarget.InCase(reference)));
     CaseView view = files.inCase().orElseThrow();
     if (!view.toDeclare().isEmpty()) {
-      String here = CaseHeader.url(view) + "/documents";
-      return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
+      return DeclarationLinks.redirect(view, CaseHeader.url(view) + "/documents");
     }
     return PageResponses.show(
         "documents/documents.vm", CaseHeader.subpage(view, "Documents"), DocumentsPage.of(files));

@@ -69,7 +69,7 @@ public record DocumentsPage(
   /** Whether a paper is drawn only from duties that no one is asked to do any more. */
   private static boolean staysEmpty(CaseView view, String review, Paper paper) {
     return paper.drawnFrom().stream()
-        .map(id -> view.assessment().review(review).flatMap(status -> status.step(id)))
+        .map(id -> view.assessment().step(review, id))
         .allMatch(
             source ->
                 source

@@ -15,7 +15,6 @@ import org.candour.http.Heavy;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractPageController;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
@@ -33,8 +32,7 @@ public class PublicationController extends AbstractPageController {
     if (found.isEmpty()) {
       CaseView view = openCase();
       require(!view.toDeclare().isEmpty());
-      return PageResponses.redirectTo(
-          DeclarationLinks.url(view.caller(), view.reference(), PublicationUrls.page(view)));
+      return DeclarationLinks.redirect(view, PublicationUrls.page(view));
     }
     String[] key = open.split("/", 2);
     Optional<ReviewStepKey> selected =

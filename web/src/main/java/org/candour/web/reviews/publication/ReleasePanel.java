@@ -336,8 +336,6 @@ public record ReleasePanel(
         release.canOnlyReport(),
         release.step().step().owner().displayText(),
         release.status().latest().map(ReleaseStatus.Edition::address).orElse(""),
-        release.questions(view.assessment().facts()).stream()
-            .map(question -> Question.of(question, form.data(), form.errors()))
-            .toList());
+        Question.all(release.questions(view.assessment().facts()), form));
   }
 }

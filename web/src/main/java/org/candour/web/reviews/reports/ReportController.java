@@ -81,9 +81,7 @@ public class ReportController extends AbstractTaskController {
           Urls.of("p", partnership, "reports") + "?reference=" + Urls.encode(view.reference()));
     }
     require(!view.toDeclare().isEmpty());
-    return PageResponses.redirectTo(
-        DeclarationLinks.url(
-            view.caller(), view.reference(), ReportSummary.url(CaseHeader.url(view), review)));
+    return DeclarationLinks.redirect(view, ReportSummary.url(CaseHeader.url(view), review));
   }
 
   /**

@@ -40,9 +40,7 @@ public record SendingForm(ReportSending sending) {
             : CaseHeader.stepsUrl(caseUrl, report.review().review())
                 + Urls.of(sending.step().id(), "do")
                 + "?manual=true",
-        sending.questions().stream()
-            .map(question -> Question.of(question, form.data(), form.errors()))
-            .toList(),
+        Question.all(sending.questions(), form),
         sending.answeredNo().stream().map(question -> question.field().label()).toList());
   }
 

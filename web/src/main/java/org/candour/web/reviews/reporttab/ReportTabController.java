@@ -29,8 +29,7 @@ public class ReportTabController extends AbstractPageController {
     DocumentsView documents = found(documentService.view(user(), reference));
     CaseView view = documents.caseView();
     if (!view.toDeclare().isEmpty()) {
-      String here = CaseHeader.url(view) + "/report";
-      return PageResponses.redirectTo(DeclarationLinks.url(view.caller(), view.reference(), here));
+      return DeclarationLinks.redirect(view, CaseHeader.url(view) + "/report");
     }
     return PageResponses.show(
         "reporttab/report.vm",

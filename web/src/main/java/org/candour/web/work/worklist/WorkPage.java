@@ -136,7 +136,7 @@ public record WorkPage(
         row.status()
             .map(text -> new Badge(row.overdue() ? Badge.Look.OVER : Badge.Look.RISK, text))
             .orElseGet(() -> Badge.listed(row.dueBefore(), row.overdue(), now)),
-        LondonTime.format(Badge.lastDay(row.dueBefore()))
+        LondonTime.format(LondonTime.lastDay(row.dueBefore()))
             + row.closed().map(why -> " (" + why + ")").orElse(""),
         row.responsiblePartyName(),
         row.mine(),
