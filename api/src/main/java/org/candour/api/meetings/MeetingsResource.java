@@ -103,8 +103,7 @@ public class MeetingsResource extends AbstractResource {
   @GET
   @Path("bodies/{body}/meetings/{meeting}")
   public Response get() {
-    return found(
-        meetingService.view(user(), body, meeting).map(view -> MEETING_RESPONSES.ok(view).build()));
+    return MEETING_RESPONSES.ok(found(meetingService.view(user(), body, meeting))).build();
   }
 
   /** Returns the answers that the record already holds for an item's decision. */

@@ -2,6 +2,8 @@ package org.candour.web.common;
 
 import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriBuilder;
+import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
 import java.util.Map;
 
@@ -31,6 +33,13 @@ public final class PageResponses {
   /** Redirects with 303 See Other (post/redirect/get). */
   public static Response redirectTo(String address) {
     return Response.seeOther(URI.create(address)).build();
+  }
+
+  /** Redirects from a URL whose page is now part of another. The query can restore a form. */
+  public static Response redirectKeepingQuery(String address, UriInfo asked) {
+    return Response.seeOther(
+            UriBuilder.fromPath(address).replaceQuery(asked.getRequestUri().getRawQuery()).build())
+        .build();
   }
 
   /** Returns a redirect to throw, for code that cannot return a response. */

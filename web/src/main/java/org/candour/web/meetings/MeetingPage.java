@@ -1,8 +1,5 @@
 package org.candour.web.meetings;
 
-import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriBuilder;
-import jakarta.ws.rs.core.UriInfo;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
 import org.candour.web.common.Link;
@@ -28,11 +25,9 @@ public final class MeetingPage {
     return Urls.inPartnership(caller, "meetings", body, meeting);
   }
 
-  /** Redirects from a URL whose page is now part of another. The query can restore a form. */
-  public static Response redirectKeepingQuery(String address, UriInfo asked) {
-    return Response.seeOther(
-            UriBuilder.fromPath(address).replaceQuery(asked.getRequestUri().getRawQuery()).build())
-        .build();
+  /** Returns the URL of a meeting's page with this item of ordinary business open. */
+  public static String businessUrl(Caller caller, String body, String meeting, String item) {
+    return address(caller, body, meeting) + Urls.of("business", item);
   }
 
   public static Page layout(Caller caller, MeetingView view) {

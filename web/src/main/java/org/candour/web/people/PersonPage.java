@@ -1,6 +1,5 @@
 package org.candour.web.people;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
@@ -120,12 +119,11 @@ public record PersonPage(
       PersonId person,
       AppointmentFormatter formatter,
       Caller caller) {
-    List<Row> rows = new ArrayList<>();
-    for (AppointmentStatus status : formatter.of(person)) {
-      if (formatter.of(status.appointment()) == time) {
-        rows.add(row(status, time, formatter, caller));
-      }
-    }
+    List<Row> rows =
+        formatter.of(person).stream()
+            .filter(status -> formatter.of(status.appointment()) == time)
+            .map(status -> row(status, time, formatter, caller))
+            .toList();
     return new Section(title, none, rows);
   }
 

@@ -7,7 +7,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +36,6 @@ import org.candour.web.policy.PolicyPage.WarningView;
 public class PolicyController extends AbstractPageController {
   @Inject PolicyUpdateService policyUpdateService;
   @Inject DraftService draftService;
-  @Inject InstantSource clock;
 
   @GET
   @RateLimited(RateLimit.POLICY)
@@ -99,7 +97,7 @@ public class PolicyController extends AbstractPageController {
 
   /** Describes the next version, if one is published to take effect later. */
   private String next(Caller caller) {
-    LocalDate today = LondonTime.dayOf(clock.instant());
+    LocalDate today = LondonTime.dayOf(now());
     return partnershipService.frameworks(caller.user()).stream()
         .filter(f -> f.inForceFrom().isAfter(today))
         .min(Comparator.comparing(StoredFramework::inForceFrom))
@@ -110,8 +108,7 @@ public class PolicyController extends AbstractPageController {
 
   /** Returns the checker's warnings for the version in force. */
   private List<WarningView> warnings(Caller caller) {
-    UploadContext upload =
-        UploadContext.to(caller.user().partnership(), LondonTime.dayOf(clock.instant()));
+    UploadContext upload = UploadContext.to(caller.user().partnership(), LondonTime.dayOf(now()));
     return partnershipService.frameworks(caller.user()).stream()
         .filter(f -> f.version() == caller.framework().version())
         .flatMap(

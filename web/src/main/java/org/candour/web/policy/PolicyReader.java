@@ -18,7 +18,13 @@ import org.candour.web.policy.PolicyPage.WarningView;
  * Chooses the page of a policy version that a request asks for: the index, one section or search
  * results. Every version and the draft share it.
  */
-public final class PolicyReader {
+public record PolicyReader(
+    Caller caller,
+    PolicyOutline outline,
+    Optional<Framework> framework,
+    String editUrl,
+    Supplier<Header> header,
+    Supplier<List<WarningView>> warnings) {
   /** The section that lists the assumptions to confirm. */
   static final String ASSUMPTIONS = "readings";
 
@@ -39,13 +45,6 @@ public final class PolicyReader {
    * @param updateUrl the offer of a newer bundled version; empty if there is none
    */
   public record Header(String status, List<Link> actions, String updateUrl) {}
-
-  private final Caller caller;
-  private final PolicyOutline outline;
-  private final String editUrl;
-  private final Optional<Framework> framework;
-  private final Supplier<Header> header;
-  private final Supplier<List<WarningView>> warnings;
 
   /**
    * The header and warnings are computed only for the pages that show them.
@@ -69,21 +68,6 @@ public final class PolicyReader {
         editUrl,
         header,
         warnings);
-  }
-
-  private PolicyReader(
-      Caller caller,
-      PolicyOutline outline,
-      Optional<Framework> framework,
-      String editUrl,
-      Supplier<Header> header,
-      Supplier<List<WarningView>> warnings) {
-    this.caller = caller;
-    this.outline = outline;
-    this.editUrl = editUrl;
-    this.framework = framework;
-    this.header = header;
-    this.warnings = warnings;
   }
 
   /** Creates the reader of a draft that can be put into sentences. Its checks list its warnings. */

@@ -14,7 +14,6 @@ import org.candour.api.common.imports.ImportRequest;
 import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.api.common.problem.ProblemException;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
@@ -74,11 +73,7 @@ public class ReturnResource extends AbstractResource {
   @Heavy
   public Response importChronology(JsonRequest json) {
     TenantUser user = user();
-    TableImport importer =
-        returnService
-            .view(user, new ReturnLocator(reference, review, step, agency))
-            .flatMap(view -> returnService.chronologyImporter(user, view))
-            .orElseThrow(ProblemException::notFound);
+    TableImport importer = found(returnService.chronologyImporter(user, requireReturn(user)));
     return OutcomeResponses.okWithoutETag(
         ImportRequest.read(json, commandOptions().strictness()).run(importer), ImportResponse::of);
   }

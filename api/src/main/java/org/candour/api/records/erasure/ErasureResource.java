@@ -30,7 +30,6 @@ import org.candour.http.MaxBodySize;
 public class ErasureResource extends AbstractResource {
   private static final String CASE = "cases/{reference}";
   private static final String MEETING = "bodies/{body}/meetings/{meeting}";
-  private static final int LARGEST_BODY = 128 * 1024;
 
   @Inject ErasureService erasureService;
 
@@ -43,7 +42,7 @@ public class ErasureResource extends AbstractResource {
   @POST
   @Path(CASE)
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(LARGEST_BODY)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response eraseInCase(JsonRequest json) {
     return erase(new ErasureScope.Case(reference), json);
   }
@@ -57,7 +56,7 @@ public class ErasureResource extends AbstractResource {
   @POST
   @Path(MEETING)
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(LARGEST_BODY)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response eraseInMeeting(JsonRequest json) {
     return erase(new ErasureScope.Meeting(body, meeting), json);
   }
@@ -69,7 +68,7 @@ public class ErasureResource extends AbstractResource {
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(LARGEST_BODY)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response eraseInPartnership(JsonRequest json) {
     return erase(new ErasureScope.Partnership(), json);
   }

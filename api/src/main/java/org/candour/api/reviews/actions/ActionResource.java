@@ -24,7 +24,7 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for one action, available to its owner and to users with access to its case. */
 @Path("partnerships/{partnership}/cases/{reference}/actions/{action}")
 public class ActionResource extends AbstractResource {
-  private static final int NARRATIVE = 128 * 1024;
+
   private static final Map<String, Progress> PROGRESS = WireCodes.all(Progress.class);
 
   @Inject ActionService actionService;
@@ -41,7 +41,7 @@ public class ActionResource extends AbstractResource {
   /** Records a progress report from the owner or the business unit. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(NARRATIVE)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response report(JsonRequest json) {
     TenantUser user = user();
     requireAction(user);

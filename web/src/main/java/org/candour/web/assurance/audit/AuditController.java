@@ -99,11 +99,9 @@ public class AuditController extends AbstractPageController {
 
   private FormFlow questionsFlow(AuditView view) {
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "audit/questions.vm",
-                    layout(view, "Audit questions"),
-                    AuditQuestionsPage.of(view, otherAudits(view))))
+            "audit/questions.vm",
+            layout(view, "Audit questions"),
+            form -> AuditQuestionsPage.of(view, otherAudits(view)))
         .editing(AuditQuestionsPage.withStored(view, FormData.empty()))
         .controls(AuditQuestionsPage.controls(view));
   }
@@ -155,11 +153,9 @@ public class AuditController extends AbstractPageController {
   private FormFlow subjectFlow(AuditView view, String subject) {
     require(view.audit().rules().hasSubjects());
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "audit/subject.vm",
-                    layout(view, "Subject of the audit"),
-                    AuditSubjectPage.of(view, subject, form)))
+            "audit/subject.vm",
+            layout(view, "Subject of the audit"),
+            form -> AuditSubjectPage.of(view, subject, form))
         .editing(
             view.audit().topic(subject).map(AuditSubjectPage::prefill).orElseGet(FormData::empty))
         .controls(AuditSubjectPage.CONTROLS);

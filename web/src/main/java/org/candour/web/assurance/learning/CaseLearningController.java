@@ -15,7 +15,6 @@ import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
@@ -71,11 +70,7 @@ public class CaseLearningController extends AbstractTaskController {
                             .flow()
                             .editing(route.initial())
                             .merge(fields, data -> submit(route, data)))
-                .orElseGet(
-                    () ->
-                        FormFlow.keepingDraft(
-                            PageResponses.redirectTo(
-                                tabUrl(learning), FlashMessage.FORM_UNAVAILABLE))));
+                .orElseGet(() -> FormFlow.unavailable(tabUrl(learning))));
   }
 
   private Response submit(LearningRoute route, FormData data) {

@@ -74,9 +74,6 @@ public class ParticipantImportController extends AbstractPageController {
         .map(
             importer ->
                 action.apply(new ImportFlow(importer, wording, CaseHeader.subpage(view, TITLE))))
-        .orElseGet(
-            () ->
-                FormFlow.keepingDraft(
-                    PageResponses.redirectTo(tab, FlashMessage.FORM_UNAVAILABLE)));
+        .orElseGet(() -> FormFlow.unavailable(tab));
   }
 }

@@ -7,7 +7,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Optional;
 import org.candour.application.cases.access.AccessService;
@@ -48,11 +47,8 @@ public class AccessController extends AbstractTaskController {
   public Response form(@Context UriInfo uriInfo) {
     Caller caller = caller();
     AccessView view = view(caller);
-    return Response.seeOther(
-            UriBuilder.fromPath(CaseHeader.url(caller, view.reference()) + "/access")
-                .replaceQuery(uriInfo.getRequestUri().getRawQuery())
-                .build())
-        .build();
+    return PageResponses.redirectKeepingQuery(
+        CaseHeader.url(caller, view.reference()) + "/access", uriInfo);
   }
 
   /** Handles one submitted form, such as a response to a request or a conflict of interest. */

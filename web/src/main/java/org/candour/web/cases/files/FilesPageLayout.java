@@ -8,7 +8,6 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
-import org.candour.web.meetings.BusinessPanel;
 import org.candour.web.meetings.MeetingPage;
 
 /** The layout and URLs of the files page, below either a case or a meeting. */
@@ -27,7 +26,8 @@ record FilesPageLayout(
   /** Returns the layout for a target, which may be an item of a meeting. */
   static FilesPageLayout of(FilesView view, AttachmentTarget target) {
     if (target instanceof AttachmentTarget.AtMeeting at && at.item().isPresent()) {
-      String item = BusinessPanel.url(view.caller(), at.body(), at.meeting(), at.item().get());
+      String item =
+          MeetingPage.businessUrl(view.caller(), at.body(), at.meeting(), at.item().get());
       return new FilesPageLayout(
           MeetingPage.subpage(view.caller(), view.atMeeting().orElseThrow(), "Papers"),
           List.of(),

@@ -19,7 +19,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -102,7 +101,7 @@ public class MattersController extends AbstractPageController {
     return FormFlow.of(form -> page(caller, type, form))
         .check(data -> FormAnswers.of(type.referral().askedQuestions(), data).errors())
         .acceptingPastEvent()
-        .eachRefusal(reason -> atQuestion(type, reason));
+        .eachRefusal(reason -> FieldError.atAnswer(reason, type.referral().askedQuestions(), ""));
   }
 
   private static FormPage page(Caller caller, ReviewType type, FormView form) {
@@ -127,14 +126,6 @@ public class MattersController extends AbstractPageController {
     return FormData.empty()
         .with(FormAnswers.ANSWER + MatterType.TITLE, type.name() + ", " + period.get().label())
         .with(FormAnswers.ANSWER + PeriodReportTemplate.PERIOD_DATE, period.get().first());
-  }
-
-  private static FieldError atQuestion(ReviewType type, Reason reason) {
-    String field = reason.field().orElse("");
-    boolean asked =
-        type.referral().askedQuestions().stream()
-            .anyMatch(question -> question.field().id().equals(field));
-    return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : "");
   }
 
   private static ReviewType type(Caller caller, String id) {

@@ -54,7 +54,7 @@ public record DraftCard(String title, String href, String summary, String unansw
     long made = comments.all().stream().filter(comment -> !comment.event().nothing()).count();
     return new DraftCard(
         document.name() + ", version " + version.number(),
-        DocumentUrls.page(view.caller(), view.reference(), comments.review(), document.id()),
+        DocumentUrls.page(view, comments.review(), document.id()),
         PersonNames.nameOf(view.names(), version.attached().by().person())
             + " sent it on "
             + CaseDates.brief(

@@ -329,8 +329,6 @@ public record LimitedCasePage(
   }
 
   private static Link reportLink(CaseView view, ReviewStatus review, ReviewDocument report) {
-    return Link.to(
-        report.name(),
-        DocumentUrls.page(view.caller(), view.reference(), review.review(), report.id()));
+    return Link.to(report.name(), DocumentUrls.page(view, review.review(), report.id()));
   }
 }

@@ -129,9 +129,7 @@ record WaitingRows(
     fields.add(new WaitingRow.Field("message", "A reminder to those who have not replied."));
     return Optional.of(
         new WaitingRow.Reminder(
-            DocumentUrls.page(view.caller(), view.reference(), task.review(), task.step()),
-            fields,
-            "Remind"));
+            DocumentUrls.page(view, task.review(), task.step()), fields, "Remind"));
   }
 
   /** Returns what the Returns tab shows of a task that agencies answer. */

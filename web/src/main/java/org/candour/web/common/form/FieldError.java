@@ -2,6 +2,7 @@ package org.candour.web.common.form;
 
 import java.util.List;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.web.common.ReasonView;
@@ -36,6 +37,15 @@ public record FieldError(String control, ReasonView reason, boolean overridable,
   public static FieldError atQuestion(Reason reason, String prefix, List<Field> asked) {
     String id = reason.field().orElse("");
     return of(reason, asked.stream().anyMatch(field -> field.id().equals(id)) ? prefix + id : "");
+  }
+
+  /**
+   * Places a refusal at the answer that it names, if that is asked, or else at the given control.
+   */
+  public static FieldError atAnswer(Reason reason, List<PathwayQuestion> asked, String otherwise) {
+    String id = reason.field().orElse("");
+    boolean isAsked = asked.stream().anyMatch(question -> question.field().id().equals(id));
+    return of(reason, isAsked ? FormAnswers.ANSWER + id : otherwise);
   }
 
   /** Returns a copy that the user can override by giving a reason. */

@@ -179,6 +179,11 @@ public final class FormFlow {
     return Response.fromResponse(response).header(KEEPS_DRAFT, "yes").build();
   }
 
+  /** Answers a form that is no longer available to its user, and keeps their draft. */
+  public static Response unavailable(String nextUrl) {
+    return keepingDraft(PageResponses.redirectTo(nextUrl, FlashMessage.FORM_UNAVAILABLE));
+  }
+
   /** Deletes the draft, for a success that answers with a confirmation of its own. */
   public static Response endingDraft(Response response) {
     return Response.fromResponse(response).header(ENDS_DRAFT, "yes").build();

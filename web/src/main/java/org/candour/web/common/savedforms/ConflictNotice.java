@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.FormBaseline;
 import org.candour.web.common.form.StaleFormMerge;
 import org.candour.web.common.rendering.TemplateRenderer;
@@ -40,7 +41,7 @@ public final class ConflictNotice {
   }
 
   private static String withNotice(
-      String page, List<ShownAnswer> conflicts, List<String> texts, TemplateRenderer templates) {
+      String page, List<AnswerLine> conflicts, List<String> texts, TemplateRenderer templates) {
     return FormInputRestorer.withNotice(
         page.replaceFirst("<title>", "<title>Error: "),
         templates.render("common/changed.vm", Map.of("conflicts", conflicts, "texts", texts)));

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.proof.ByteString;
+import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.FormBaseline;
 import org.candour.web.common.form.StaleFormMerge;
 import org.jsoup.nodes.Element;
@@ -147,8 +148,8 @@ record DraftForm(EditForm form, String idPrefix) {
   record Restored(
       String html,
       Set<String> changed,
-      List<ShownAnswer> conflicts,
-      List<ShownAnswer> older,
+      List<AnswerLine> conflicts,
+      List<AnswerLine> older,
       List<String> left) {}
 
   /**

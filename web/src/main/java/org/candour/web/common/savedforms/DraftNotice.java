@@ -4,6 +4,7 @@ import java.util.List;
 import org.candour.application.people.auth.SavedForm;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
+import org.candour.web.common.form.AnswerLine;
 
 /**
  * View model of the banner that says that a draft has been restored.
@@ -21,8 +22,8 @@ public record DraftNotice(
     String until,
     String resumeUrl,
     String blankUrl,
-    List<ShownAnswer> conflicts,
-    List<ShownAnswer> older,
+    List<AnswerLine> conflicts,
+    List<AnswerLine> older,
     List<String> texts,
     List<Link> others) {
 
@@ -47,8 +48,8 @@ public record DraftNotice(
   private static DraftNotice of(
       SavedForm draft,
       String blankUrl,
-      List<ShownAnswer> conflicts,
-      List<ShownAnswer> older,
+      List<AnswerLine> conflicts,
+      List<AnswerLine> older,
       List<String> texts,
       List<Link> others) {
     return new DraftNotice(

@@ -6,7 +6,6 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
-import org.candour.web.meetings.BusinessPanel;
 import org.candour.web.meetings.MeetingPage;
 
 /** The layout and URLs of the pages about a meeting's ordinary business. */
@@ -39,7 +38,7 @@ public final class BusinessPages {
   }
 
   public static String itemUrl(BusinessView view, BusinessView.Item item) {
-    return BusinessPanel.url(
+    return MeetingPage.businessUrl(
         view.caller(), view.meeting().body(), view.meeting().meeting(), item.item().id());
   }
 

@@ -357,10 +357,7 @@ public record DecisionForm(
 
   /** Maps a refusal reason from the engine to the field it concerns. */
   public FieldError toFieldError(Reason reason) {
-    String field = reason.field().orElse("");
-    boolean asked =
-        step.questions().stream().anyMatch(question -> question.field().id().equals(field));
-    return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : ownField(field));
+    return FieldError.atAnswer(reason, step.questions(), ownField(reason.field().orElse("")));
   }
 
   private static String ownField(String field) {

@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.meetings.packs.PackCover;
 import org.candour.application.meetings.packs.PackListView;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
@@ -167,6 +168,6 @@ public abstract class AbstractPacksController extends AbstractPageController {
 
   private static PackPageLayout layout(PackView view) {
     return PackPageLayout.of(
-        view.caller(), view.of(), view.inCase(), view.atMeeting(), PacksPage.name(view.number()));
+        view.caller(), view.of(), view.inCase(), view.atMeeting(), PackCover.name(view.number()));
   }
 }

@@ -15,7 +15,6 @@ import org.candour.application.meetings.packs.PackDispatch;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.messaging.mail.EmailAvailability;
-import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.NextTask;
@@ -46,7 +45,7 @@ public class MeetingPacksController extends AbstractPacksController {
   @Path("send")
   @Heavy
   public Response sendForm(@Context UriInfo asked) {
-    return MeetingPage.redirectKeepingQuery(
+    return PageResponses.redirectKeepingQuery(
         MeetingPage.address(dispatch().meeting()) + "/packs", asked);
   }
 
@@ -92,14 +91,7 @@ public class MeetingPacksController extends AbstractPacksController {
     return listFlow(openList())
         .check(data -> FormAnswers.allowingDepartures(dispatch.openQuestions(), data).errors())
         .controls(CommandOptionFields.OVERRIDE_REASON)
-        .eachRefusal(reason -> fieldError(reason, dispatch));
-  }
-
-  private static FieldError fieldError(Reason reason, PackDispatch dispatch) {
-    String field = reason.field().orElse("");
-    boolean asked =
-        dispatch.openQuestions().stream().anyMatch(question -> question.field().id().equals(field));
-    return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : "");
+        .eachRefusal(reason -> FieldError.atAnswer(reason, dispatch.openQuestions(), ""));
   }
 
   private SendPackPanel sendPanel(PackDispatch dispatch, FormView form) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.meetings.packs.PackCopyRow.State;
+import org.candour.application.meetings.packs.PackCover;
 import org.candour.application.meetings.packs.PackFailure;
 import org.candour.application.meetings.packs.PackView;
 import org.candour.application.meetings.packs.PackView.Part;
@@ -126,7 +127,7 @@ public record PackPage(
         view.cover().marking(),
         layout.address() + "/" + view.number(),
         layout.address(),
-        view.last() > view.number() ? PacksPage.name(view.last()) : "",
+        view.last() > view.number() ? PackCover.name(view.last()) : "",
         view.readable(),
         PacksPage.pages(view.pages()),
         view.file().map(PackPage::toPdf).orElse(Pdf.NONE),

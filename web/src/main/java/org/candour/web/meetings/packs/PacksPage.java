@@ -53,7 +53,7 @@ public record PacksPage(
 
   private static Line line(PackListView.Line pack, PackPageLayout layout) {
     return new Line(
-        name(pack.number()),
+        PackCover.name(pack.number()),
         layout.address() + "/" + pack.number(),
         (pack.pages() == 0 ? "Being created. " : pages(pack.pages()) + ". ")
             + "Created "
@@ -62,10 +62,6 @@ public record PacksPage(
             + pack.by()
             + "."
             + pack.sent().map(at -> " Sent " + LondonTime.format(at) + ".").orElse(""));
-  }
-
-  static String name(int number) {
-    return PackCover.name(number);
   }
 
   static String pages(int pages) {

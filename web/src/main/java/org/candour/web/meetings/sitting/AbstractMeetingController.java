@@ -9,6 +9,9 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.FilesView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.business.BusinessService;
@@ -153,6 +156,10 @@ public abstract class AbstractMeetingController extends AbstractPageController {
         businessService.view(user(), body, meeting),
         item(),
         clock.instant());
+  }
+
+  protected Outcome<MeetingView> execute(MeetingCommand command, CommandOptions options) {
+    return meetingService.execute(user(), body, meeting, command, options);
   }
 
   /** Starts the flow of a form on the page, which is loaded again if its command fails. */

@@ -14,7 +14,6 @@ import org.candour.domain.rule.Plural;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.retention.RetentionStatus;
 import org.candour.web.common.Urls;
-import org.candour.web.meetings.BusinessPanel;
 import org.candour.web.meetings.MeetingPage;
 
 /**
@@ -128,7 +127,7 @@ public record AgendaEntry(
         number,
         "",
         item.title(),
-        BusinessPanel.url(
+        MeetingPage.businessUrl(
             view.caller(), view.meeting().body(), view.meeting().meeting(), item.item().id()),
         labels,
         item.status(),

@@ -11,7 +11,6 @@ import java.util.function.BiFunction;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
-import org.candour.application.common.command.Outcome;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.MaxBodySize;
@@ -141,9 +140,5 @@ public class DecisionController extends AbstractMeetingController {
         : PageResponses.redirectTo(
             MeetingPage.address(view) + Urls.of("items", item),
             FlashMessage.OUTCOME_WITHOUT_EFFECT);
-  }
-
-  private Outcome<MeetingView> execute(MeetingCommand command, CommandOptions options) {
-    return meetingService.execute(user(), body, meeting, command, options);
   }
 }

@@ -40,7 +40,8 @@ public class MeetingController extends AbstractMeetingController {
   @GET
   @Path("{form: attendance|chair|interest|invite|end-invitation|coming|link}")
   public Response form(@Context UriInfo asked) {
-    return MeetingPage.redirectKeepingQuery(MeetingPage.address(open()), asked);
+    return PageResponses.redirectKeepingQuery(
+        MeetingPage.address(openMeeting(body, meeting)), asked);
   }
 
   /** Receives the page's form when no item is open. */
@@ -72,7 +73,8 @@ public class MeetingController extends AbstractMeetingController {
     MeetingScreen screen = load();
     // The form shows the user's own reply, which has no bearing on another person's.
     boolean own = sent.is(RsvpPanel.PERSON.name(), user().person().value());
-    return flowWithRefusalsAt(screen, RsvpPanel.COMES.name())
+    return flow(screen)
+        .refusalsAt(RsvpPanel.COMES.name())
         .controls(RsvpPanel.PERSON, RsvpPanel.COMES)
         .editing(RsvpPanel.replyOf(screen.view()))
         .save(
@@ -88,7 +90,8 @@ public class MeetingController extends AbstractMeetingController {
   public Response link(FormData sent) {
     MeetingScreen screen = load();
     MeetingDetails details = screen.view().details();
-    return flowWithRefusalsAt(screen, MeetingControls.LINK.name())
+    return flow(screen)
+        .refusalsAt(MeetingControls.LINK.name())
         .editing(MeetingDetailsFields.stored(details))
         .controls(MeetingControls.PLACE, MeetingControls.LINK)
         .save(
@@ -146,11 +149,7 @@ public class MeetingController extends AbstractMeetingController {
   }
 
   private MeetingChangeForm changeForm() {
-    return new MeetingChangeForm(open());
-  }
-
-  private FormFlow flowWithRefusalsAt(MeetingScreen screen, String control) {
-    return flow(screen).refusalsAt(control);
+    return new MeetingChangeForm(openMeeting(body, meeting));
   }
 
   /** For a form that has no idempotency key, version tag or override reason. */
@@ -158,15 +157,7 @@ public class MeetingController extends AbstractMeetingController {
     return execute(command, CommandOptions.now());
   }
 
-  private Outcome<MeetingView> execute(MeetingCommand command, CommandOptions options) {
-    return meetingService.execute(user(), body, meeting, command, options);
-  }
-
   private static Response redirect(MeetingView view, FlashMessage message) {
     return PageResponses.redirectTo(MeetingPage.address(view), message);
-  }
-
-  private MeetingView open() {
-    return openMeeting(body, meeting);
   }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import org.candour.application.people.auth.FormDraftService;
 import org.candour.application.people.auth.SavedForm;
 import org.candour.application.people.auth.SavedFormService;
-import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.MaxBodySize;
@@ -38,7 +37,6 @@ public class SavedFormsController extends AbstractPageController {
   @Inject SavedForms savedForms;
   @Inject FormDrafts formDrafts;
   @Inject FormDraftService drafts;
-  @Inject PartnershipService partnerships;
 
   @GET
   public Response offer(@QueryParam("to") @Nullable String to) {
@@ -79,7 +77,7 @@ public class SavedFormsController extends AbstractPageController {
       PartnershipId tenant = new PartnershipId(text(partnership));
       Optional<SavedForm> draft = Optional.empty();
       if (SavedFormService.Purpose.of(text(id)) == SavedFormService.Purpose.DRAFT) {
-        draft = drafts.discard(partnerships.signedIn(tenant, person), text(id));
+        draft = drafts.discard(partnershipService.signedIn(tenant, person), text(id));
       } else {
         savedForms.delete(tenant, person, text(id));
       }

@@ -2,7 +2,6 @@ package org.candour.web.policy.casemigration;
 
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -68,8 +67,8 @@ public class DraftDryRunController extends AbstractPageController {
     DraftView draft = draft(caller);
     if (sent.is("do", "stop-trying")) {
       dryRunService.stop(caller.user(), name(draft));
-    } else if (dryRunService.begin(caller.user(), name(draft), text(draft)).isEmpty()) {
-      throw new NotFoundException();
+    } else {
+      require(dryRunService.begin(caller.user(), name(draft), text(draft)).isPresent());
     }
     return PageResponses.redirectTo(draftUrl() + "/trial");
   }

@@ -2,7 +2,6 @@ package org.candour.web.policy.parts;
 
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -46,9 +45,7 @@ public class DraftQuestionsController extends AbstractPageController {
   public Response answer(FormData formData) {
     OpenDraft draft = drafts.openForWrite(caller());
     RaisedQuestions raised = RaisedQuestions.of(draft, formData);
-    if (DraftSaver.baseRevision(draft, formData) != raised.revision()) {
-      throw new NotFoundException();
-    }
+    require(DraftSaver.baseRevision(draft, formData) == raised.revision());
     DraftQuestions questions = questions(draft, raised);
     Map<String, DraftQuestion.Answer> answers = QuestionView.answers(formData);
     Map<String, String> errors = questions.validate(answers);

@@ -2,7 +2,6 @@ package org.candour.web.policy.parts;
 
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -60,9 +59,7 @@ public class SectionRemovalController extends AbstractPageController {
     String at = formData.text("at");
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
-    if (!policy.isCollectionMember(at) && !policy.layout().has(at)) {
-      throw new NotFoundException();
-    }
+    require(policy.isCollectionMember(at) || policy.layout().has(at));
     PolicySectionRemoval removal = PolicySectionRemoval.of(StepBypass.of(policy, at).policy(), at);
     String examples = saver.policy(draft, seen).examples();
     return saver

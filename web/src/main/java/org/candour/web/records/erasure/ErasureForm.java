@@ -18,6 +18,13 @@ import org.candour.web.common.form.FormPage;
  * @param all the erasable answers, those of the entry itself first
  */
 public record ErasureForm(Subject subject, List<Answer> all, FormData submitted) {
+  /** The forms for erasing stored data and whole records ask for the same confirmation. */
+  public static final Control<Boolean> CONFIRMATION =
+      Control.checkbox("sure").required("Confirm that you understand this cannot be undone");
+
+  static final Control<String> REASON =
+      Control.narrative("reason", "The reason").required("Enter the reason, and who asked for it");
+
   private static final String VALUE = "value";
   private static final String NONE_CHOSEN = "Select at least one answer to erase";
 
@@ -73,7 +80,7 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
             all.stream().filter(this::isOwn).toList(),
             all.stream().filter(answer -> !isOwn(answer)).map(this::labelled).toList());
     return FormFlow.of("erasure/choose.vm", layout, form -> view)
-        .controls(selection(), ErasureControls.REASON)
+        .controls(selection(), REASON)
         .version(subject.tag());
   }
 
@@ -82,9 +89,9 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
    */
   FormFlow confirmation(Supplier<FormPage> checkPage) {
     return FormFlow.of(form -> checkPage.get())
-        .controls(ErasureControls.CONFIRMATION)
+        .controls(CONFIRMATION)
         .refusalAt("values", VALUE)
-        .refusalAt("reason", ErasureControls.REASON.name());
+        .refusalAt("reason", REASON.name());
   }
 
   FormPage checkPage(Page layout, ErasureImpact impact) {
@@ -98,7 +105,7 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
         selection().get(submitted).stream()
             .map(answer -> new ErasureCommand.Erase.Answer(answer.sequence(), answer.field()))
             .toList(),
-        ErasureControls.REASON.get(submitted));
+        REASON.get(submitted));
   }
 
   private Control<List<Answer>> selection() {

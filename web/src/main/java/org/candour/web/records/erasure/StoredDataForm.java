@@ -80,16 +80,15 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
   private FormFlow choice(StoredData stored) {
     Page layout = layout("Erase stored data", stored);
     return FormFlow.of("erasure/stored.vm", layout, form -> view(stored, ImpactSummary.NONE))
-        .controls(selection(stored), ErasureControls.REASON)
+        .controls(selection(stored), ErasureForm.REASON)
         .preview(data -> checkPage(stored, data));
   }
 
   private Response confirm(StoredData stored, FormData data) {
     ErasureCommand.EraseItems command =
-        new ErasureCommand.EraseItems(
-            selection(stored).get(data), ErasureControls.REASON.get(data));
+        new ErasureCommand.EraseItems(selection(stored).get(data), ErasureForm.REASON.get(data));
     return FormFlow.of(form -> checkPage(stored, data))
-        .controls(ErasureControls.CONFIRMATION)
+        .controls(ErasureForm.CONFIRMATION)
         .reloading(() -> choice(load()))
         .submit(
             data,

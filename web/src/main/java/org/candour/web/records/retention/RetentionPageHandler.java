@@ -20,7 +20,7 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
-import org.candour.web.records.erasure.ErasureControls;
+import org.candour.web.records.erasure.ErasureForm;
 
 /**
  * Handles the retention page of one record. A hold takes effect at once; an erasure needs
@@ -59,7 +59,7 @@ record RetentionPageHandler(
   private Response erase(FormData data) {
     FormFlow flow =
         FormFlow.of(form -> checkPage(load()))
-            .controls(ErasureControls.CONFIRMATION)
+            .controls(ErasureForm.CONFIRMATION)
             .reloading(() -> holdFlow());
     if (!data.is("stage", "send")) {
       return flow.show(data);

@@ -14,11 +14,17 @@ import org.candour.application.reviews.actions.ListedAction;
 import org.candour.application.reviews.actions.WholePlan;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
+import org.candour.domain.journal.Provenance;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.ActionDissemination;
 import org.candour.web.assurance.learning.CaseLearningPanel;
 import org.candour.web.assurance.learning.EarlierPanel;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Badge;
+import org.candour.web.common.ReasonView;
 
 /**
  * View model of a case's Actions and learning tab: each recommendation with its actions, the
@@ -30,7 +36,7 @@ import org.candour.web.common.Badge;
 public record ActionPlanPage(
     CaseHeader head,
     List<Part> parts,
-    List<PlanNotificationDuties.Duty> notifications,
+    List<Duty> notifications,
     String add,
     CaseLearningPanel learning) {
 
@@ -100,7 +106,7 @@ public record ActionPlanPage(
     return new ActionPlanPage(
         CaseHeader.of(view, "/actions"),
         parts,
-        PlanNotificationDuties.of(view),
+        notifications(view),
         add,
         learning.map(CaseLearningPanel::of).orElse(CaseLearningPanel.NONE));
   }
@@ -136,5 +142,35 @@ public record ActionPlanPage(
 
   private static List<ActionLine> lines(List<ListedAction> actions, LocalDate today) {
     return actions.stream().map(action -> ActionLine.of(action, today)).toList();
+  }
+
+  /**
+   * A duty to pass the plan on.
+   *
+   * @param state when it was done, or that it is outstanding
+   */
+  public record Duty(String name, String recipients, String owner, String state, ReasonView rule) {}
+
+  /**
+   * Lists whom the policy requires to be notified of the plan. These are the notification duties
+   * that directly follow the steps from which the recommendations and actions came.
+   */
+  private static List<Duty> notifications(CaseView view) {
+    return view.assessment().reviews().stream()
+        .flatMap(review -> new ActionDissemination(review, view.assessment().plan()).all().stream())
+        .map(ActionPlanPage::duty)
+        .toList();
+  }
+
+  private static Duty duty(StepStatus step) {
+    Step.Obligation duty = (Step.Obligation) step.step();
+    return new Duty(
+        duty.name(),
+        Sentence.and(duty.recipientNames()),
+        duty.owner().name(),
+        step.undated()
+            ? Provenance.LABEL
+            : step.met().map(when -> "Completed on " + when.displayText()).orElse("Not started"),
+        ReasonView.of(duty.rule()));
   }
 }

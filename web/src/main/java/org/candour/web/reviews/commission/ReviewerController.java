@@ -18,7 +18,6 @@ import org.candour.application.reviews.commission.CommissionView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -68,8 +67,7 @@ public class ReviewerController extends AbstractTaskController {
     CommissionView view = open();
     Optional<ReviewerSelection> found = selection(view);
     if (found.isEmpty()) {
-      return FormFlow.keepingDraft(
-          PageResponses.redirectTo(ReviewerPanel.url(view), FlashMessage.FORM_UNAVAILABLE));
+      return FormFlow.unavailable(ReviewerPanel.url(view));
     }
     ReviewerSelection selection = found.get();
     return thenNextTask(

@@ -23,8 +23,7 @@ public record DocumentCard(
             .toList();
     return new DocumentCard(
         document.document().name(),
-        DocumentUrls.page(
-            view.caller(), view.reference(), document.review(), document.document().id()),
+        DocumentUrls.page(view, document.review(), document.document().id()),
         awaited(view, document),
         (current.isEmpty() ? document.latest().stream() : current.stream())
             .map(version -> VersionLine.of(view, version))

@@ -23,6 +23,7 @@ import org.candour.domain.journal.CommentEvent;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReviewUrls;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -158,7 +159,7 @@ public class DocumentController extends AbstractTaskController {
   }
 
   private String url(Caller caller) {
-    return DocumentUrls.page(caller, reference, review, document);
+    return ReviewUrls.document(CaseHeader.url(caller, reference), review, document);
   }
 
   private DocumentsView open() {

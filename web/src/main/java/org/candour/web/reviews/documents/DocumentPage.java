@@ -88,9 +88,7 @@ public record DocumentPage(
       String chosenVersion) {
     CaseView view = all.caseView();
     ReviewStatus review = view.assessment().review(document.review()).orElseThrow();
-    String url =
-        DocumentUrls.page(
-            view.caller(), view.reference(), document.review(), document.document().id());
+    String url = DocumentUrls.page(view, document.review(), document.document().id());
     return new DocumentPage(
         CaseHeader.of(view, "/report"),
         ChallengeList.atStep(view, document.review(), document.document().step().id()),

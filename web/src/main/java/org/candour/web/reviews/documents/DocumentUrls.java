@@ -15,8 +15,8 @@ public final class DocumentUrls {
   private DocumentUrls() {}
 
   /** Returns the page of one document. */
-  public static String page(Caller caller, String reference, String review, String document) {
-    return ReviewUrls.document(CaseHeader.url(caller, reference), review, document);
+  public static String page(CaseView view, String review, String document) {
+    return ReviewUrls.document(CaseHeader.url(view), review, document);
   }
 
   static String download(CaseView view, DocumentVersion version) {

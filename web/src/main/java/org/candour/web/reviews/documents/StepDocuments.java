@@ -136,8 +136,7 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
   private static Link pageLink(
       CaseView view, ReviewStatus review, ReviewDocument document, String suffix) {
     return Link.to(
-        document.name() + suffix,
-        DocumentUrls.page(view.caller(), view.reference(), review.review(), document.id()));
+        document.name() + suffix, DocumentUrls.page(view, review.review(), document.id()));
   }
 
   /**

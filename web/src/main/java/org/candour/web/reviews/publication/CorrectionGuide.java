@@ -37,7 +37,7 @@ public record CorrectionGuide(
   private static CorrectionGuide of(CaseView view, ReleasableFiles files, ReviewDocument document) {
     return new CorrectionGuide(
         document.name(),
-        DocumentUrls.page(view.caller(), view.reference(), files.review().review(), document.id()),
+        DocumentUrls.page(view, files.review().review(), document.id()),
         new ReviewDocuments(files.review(), files.entries()).needsSignOff(document.id()),
         files.awaitingSignOff().map(DocumentVersion::number).map(Object::toString).orElse(""),
         files.hasUnusableAttachment());

@@ -27,6 +27,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReviewUrls;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
@@ -81,7 +82,7 @@ public class ReportController extends AbstractTaskController {
           Urls.of("p", partnership, "reports") + "?reference=" + Urls.encode(view.reference()));
     }
     require(!view.toDeclare().isEmpty());
-    return DeclarationLinks.redirect(view, ReportSummary.url(CaseHeader.url(view), review));
+    return DeclarationLinks.redirect(view, ReviewUrls.report(CaseHeader.url(view), review));
   }
 
   /**
@@ -261,7 +262,7 @@ public class ReportController extends AbstractTaskController {
   }
 
   private String url(ReportView report) {
-    return ReportSummary.url(CaseHeader.url(report.caseView()), review);
+    return ReviewUrls.report(CaseHeader.url(report.caseView()), review);
   }
 
   private Optional<ReportView> find() {

@@ -17,6 +17,7 @@ import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Plural;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReviewUrls;
 import org.candour.web.common.Urls;
 import org.candour.web.common.sections.PassageView;
 import org.candour.web.common.sections.RecommendationFields;
@@ -111,7 +112,7 @@ public record ReportEditorPage(
     CaseView view = report.caseView();
     ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
     String caseUrl = CaseHeader.url(view);
-    String url = ReportSummary.url(caseUrl, report.review().review());
+    String url = ReviewUrls.report(caseUrl, report.review().review());
     Map<String, String> destinations = new HashMap<>();
     boolean lists = report.template().listsRecommendations(section.template());
     if (lists && ActionView.canManagePlan(view)) {

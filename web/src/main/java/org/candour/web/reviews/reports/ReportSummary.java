@@ -56,11 +56,6 @@ public record ReportSummary(
         .flatMap(found -> of(view, found));
   }
 
-  /** Returns the URL of a review's report, given the URL of its case. */
-  public static String url(String caseUrl, String review) {
-    return ReviewUrls.report(caseUrl, review);
-  }
-
   private static boolean isUnsent(CaseView view, ReviewStatus review, ReportTemplate template) {
     return review
         .stepsSending(template)
@@ -84,7 +79,7 @@ public record ReportSummary(
 
   private static ReportSummary of(CaseView view, ReviewStatus review, ReportTemplate template) {
     String caseUrl = CaseHeader.url(view);
-    String href = url(caseUrl, review.review());
+    String href = ReviewUrls.report(caseUrl, review.review());
     String letter =
         caseUrl + Urls.of("reviews", review.review(), "letters", LetterKind.NATIONAL.code());
     ReportStatus status = ReportStatus.of(review.review(), view.history());
