@@ -1638,7 +1638,7 @@ components:
         files: { type: array, items: { type: object, required: [place], additionalProperties: false, properties: { place: { type: integer, format: int64 } } } }
         matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     CaseReturns:
-      x-record: org.candour.api.cases.returns.CaseReturnsResponse
+      x-record: org.candour.api.cases.returns.CaseReturnsResource$CaseReturnsResponse
     AgencyReturnStatus:
       x-record: org.candour.api.cases.returns.AgencyReturnResponse
       properties:
@@ -1942,7 +1942,7 @@ components:
       properties:
         matter: { description: "Whether it is opened in a register, rather than referred as a case." }
     GroupRecords:
-      x-record: org.candour.api.work.business.GroupRecordsResponse
+      x-record: org.candour.api.work.business.GroupsResource$GroupRecordsResponse
       properties:
         registers: { description: The ids of its registers that hold something. }
         minutes: { description: "The meetings that have confirmed minutes, newest first." }
@@ -2438,16 +2438,16 @@ components:
             do: { type: string, enum: [remind-actions] }
             actions: { type: array, minItems: 1, uniqueItems: true, maxItems: 100, items: { type: string, maxLength: 200 } }
     OwnNotes:
-      x-record: org.candour.api.cases.notes.PrivateNotesResponse
+      x-record: org.candour.api.cases.notes.PrivateNotesResource$PrivateNotesResponse
     OwnNote:
-      x-record: org.candour.api.cases.notes.PrivateNotesResponse$NoteResponse
+      x-record: org.candour.api.cases.notes.PrivateNotesResource$PrivateNotesResponse$NoteResponse
       properties:
         note: { description: The note's id. }
         by: { description: "The due date, if the note is a task." }
     OwnTasks:
-      x-record: org.candour.api.cases.notes.PrivateTasksResponse
+      x-record: org.candour.api.cases.notes.PrivateTasksResource$PrivateTasksResponse
     OwnTask:
-      x-record: org.candour.api.cases.notes.PrivateTasksResponse$TaskResponse
+      x-record: org.candour.api.cases.notes.PrivateTasksResource$PrivateTasksResponse$TaskResponse
       properties:
         reference: { description: The case. }
         note: { description: The note's id within the case. }
@@ -3305,7 +3305,7 @@ components:
         answer: { description: "The agency's response, as text." }
         read: { description: "When a decision maker first read the return. If absent, it can still be withdrawn." }
     Files:
-      x-record: org.candour.api.cases.files.AttachmentListResponse
+      x-record: org.candour.api.cases.files.AbstractFilesResource$AttachmentListResponse
     AttachedFile:
       x-record: org.candour.api.cases.files.AttachmentResponse
       properties:
@@ -3323,9 +3323,9 @@ components:
     DeclarationNames:
       x-record: org.candour.api.cases.DeclarationResponse
     CaseLinks:
-      x-record: org.candour.api.cases.links.CaseLinksResponse
+      x-record: org.candour.api.cases.links.CaseLinksResource$CaseLinksResponse
     CaseLink:
-      x-record: org.candour.api.cases.links.CaseLinksResponse$LinkResponse
+      x-record: org.candour.api.cases.links.CaseLinksResource$CaseLinksResponse$LinkResponse
     CaseLinkChange:
       oneOf:
         - $ref: "#/components/schemas/LinkCase"
@@ -3351,9 +3351,9 @@ components:
         do: { type: string, enum: [unlink] }
         reference: { type: string, maxLength: 200, description: The other case. }
     SharedNotes:
-      x-record: org.candour.api.cases.notes.SharedNotesResponse
+      x-record: org.candour.api.cases.notes.SharedNotesResource$SharedNotesResponse
     SharedNote:
-      x-record: org.candour.api.cases.notes.SharedNotesResponse$NoteResponse
+      x-record: org.candour.api.cases.notes.SharedNotesResource$SharedNotesResponse$NoteResponse
     SharedNoteEntry:
       type: object
       required: [text]

@@ -567,7 +567,7 @@ components:
         anchorPlace: { description: "The sequence number of the entry that it is counted from, or 0 for none." }
         nobody: { description: "A message saying that the responsible post is vacant, if so." }
     Reckoning:
-      x-record: org.candour.api.common.view.DeadlineCalculationResponse
+      x-record: org.candour.api.common.view.DueResponse$DeadlineCalculationResponse
       description: "How a deadline was calculated, as text and as data."
       properties:
         words: { example: "4 February 2026: 15 working days after 14 January 2026 (counted as day 0), not counting weekends" }
@@ -583,7 +583,7 @@ components:
       properties:
         why: { example: Good Friday }
     CalendarVersion:
-      x-record: org.candour.api.common.view.DeadlineCalculationResponse$Calendar
+      x-record: org.candour.api.common.view.DueResponse$DeadlineCalculationResponse$Calendar
     ChainCheck:
       x-record: org.candour.api.common.view.HashChainCheckResponse
     Entry:

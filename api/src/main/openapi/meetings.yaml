@@ -672,7 +672,7 @@ paths:
 components:
   schemas:
     SuggestedAnswers:
-      x-record: org.candour.api.meetings.SuggestedAnswersResponse
+      x-record: org.candour.api.meetings.MeetingsResource$SuggestedAnswersResponse
     MeetingCall:
       type: object
       required: [startsAt, mode]
@@ -1153,7 +1153,7 @@ components:
       type: string
       enum: [member, deputy, in-attendance, invitee, presenter]
     Packs:
-      x-record: org.candour.api.meetings.packs.PacksResponse
+      x-record: org.candour.api.meetings.packs.AbstractPacksResource$PacksResponse
       properties:
         fresh: { description: "The number of parts added since the last pack. Counted only for users who may create a pack." }
     SendPack:
@@ -1177,7 +1177,7 @@ components:
       properties:
         obstacle: { description: Why sending the pack will not complete this step. }
     PackLine:
-      x-record: org.candour.api.meetings.packs.PacksResponse$PackLineResponse
+      x-record: org.candour.api.meetings.packs.AbstractPacksResource$PacksResponse$PackLineResponse
       properties:
         number: { description: "1 for the first pack; higher numbers are supplements." }
         pages: { description: "0 while it is being generated." }

@@ -984,7 +984,7 @@ components:
         sampleDue: { description: "The last working day that meets its deadline, if earlier steps are completed on theirs. Not given if it counts from an undated step." }
         unreachable: { description: Why some or all cases never reach it. }
     PolicyMatches:
-      x-record: org.candour.api.policy.PolicySearchResponse
+      x-record: org.candour.api.policy.PolicyResource$PolicySearchResponse
     PolicyMatch:
       x-record: org.candour.config.prose.PolicySearch$Result
       properties:

@@ -759,11 +759,11 @@ components:
     CommentTask:
       x-record: org.candour.api.reviews.documents.CommentTasksResponse$TaskResponse
     DocumentTemplates:
-      x-record: org.candour.api.reviews.documents.DocumentTemplatesResponse
+      x-record: org.candour.api.reviews.documents.DocumentTemplatesResource$DocumentTemplatesResponse
     DocumentTemplate:
-      x-record: org.candour.api.reviews.documents.DocumentTemplatesResponse$TemplateResponse
+      x-record: org.candour.api.reviews.documents.DocumentTemplatesResource$DocumentTemplatesResponse$TemplateResponse
     ReportTasks:
-      x-record: org.candour.api.reviews.reports.ReportTasksResponse
+      x-record: org.candour.api.reviews.reports.ReportTasksResource$ReportTasksResponse
     ReportTask:
       x-record: org.candour.application.reviews.reports.ReportTask
       properties:
@@ -941,10 +941,10 @@ components:
         title: { description: "Empty once withdrawn." }
         reference: { description: "Its case, if the caller can open it." }
     PublicPage:
-      x-record: org.candour.api.reviews.publication.PublicPageResponse
+      x-record: org.candour.api.reviews.publication.PublicPageResource$PublicPageResponse
       description: The public page and its releases.
     Letterhead:
-      x-record: org.candour.api.reviews.reports.LetterheadResponse
+      x-record: org.candour.api.reviews.reports.LetterheadResource$LetterheadResponse
       properties:
         logo: { description: "A PNG image in Base64." }
     LetterheadEntry:
@@ -957,7 +957,7 @@ components:
         logo: { type: string, description: "A PNG or JPEG file of up to 1 MB, in Base64. Omit to keep the current logo." }
         removeLogo: { type: boolean }
     AssignedReviews:
-      x-record: org.candour.api.reviews.commission.AssignedReviewsResponse
+      x-record: org.candour.api.reviews.commission.AssignedReviewsResource$AssignedReviewsResponse
     AssignedReview:
       x-record: org.candour.application.reviews.commission.AssignedReview
       properties:

@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
@@ -151,4 +152,7 @@ public class MeetingsResource extends AbstractResource {
   public record BodyRow(String body, String name) {}
 
   public record Meetings(List<MeetingRowResponse> meetings) implements JsonResponse {}
+
+  /** The answers that the record already holds for a decision, by question id. */
+  public record SuggestedAnswersResponse(Map<String, String> answers) implements JsonResponse {}
 }

@@ -7,7 +7,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureService;
 import org.candour.application.policy.calendar.ClosureView;
@@ -65,4 +67,7 @@ public class PolicyResource extends AbstractResource {
   private PlainPolicy plain(String version) {
     return PlainPolicy.of(published.load(caller(), version));
   }
+
+  /** The sections of a policy that match a search, the best first. */
+  public record PolicySearchResponse(List<PolicySearch.Result> matches) implements JsonResponse {}
 }

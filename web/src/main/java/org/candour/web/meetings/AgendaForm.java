@@ -12,6 +12,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.lists.ListRows.MeetingRow;
+import org.candour.domain.form.Option;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -204,5 +205,34 @@ record AgendaForm(
 
   AgendaCommand.ListItem item() {
     return new AgendaCommand.ListItem(view.reference(), review, step.step().id());
+  }
+
+  /**
+   * View model of the form that sets the meeting for a decision.
+   *
+   * @param settles whether the body settles a disagreement between the decision makers
+   * @param challenges the scrutineer's unanswered challenges in the case
+   * @param limits the deadlines for the decision and how they were calculated
+   * @param joint the other reviews of the case that await the same meeting
+   */
+  public record AgendaPage(
+      String caseTitle,
+      String action,
+      String back,
+      String step,
+      String body,
+      boolean settles,
+      List<String> limits,
+      List<Meeting> meetings,
+      MeetingDateWarnings proposed,
+      ChallengeList challenges,
+      MeetingDetailsFields details,
+      List<Option> joint) {
+    /**
+     * A meeting that is already scheduled.
+     *
+     * @param notes warnings about its date for this decision
+     */
+    public record Meeting(String value, String label, String notes) {}
   }
 }

@@ -395,4 +395,28 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
   private CommandOptions withBasis(CommandOptions options) {
     return madeBy().isEmpty() ? options : options.reportedAt(MADE.get(formData));
   }
+
+  /**
+   * View model of the stages of an appointment: role and dates, declarations, and preview.
+   *
+   * @param invites whether the person is new and is invited by it
+   * @param address a new person's email address, without any display name that was pasted with it
+   * @param questions the declarations that the framework requires for the role
+   * @param madeBy who makes this appointment, if not the business unit; otherwise empty
+   * @param lines all the answers, for checking
+   */
+  public record AppointmentPage(
+      String name,
+      String personId,
+      boolean invites,
+      String address,
+      String action,
+      String back,
+      Choices choices,
+      List<Question> questions,
+      String madeBy,
+      List<AnswerLine> lines) {
+    /** What the first stage offers. */
+    public record Choices(List<Pick> matchingRoles, List<Pick> roles, List<Pick> agencies) {}
+  }
 }

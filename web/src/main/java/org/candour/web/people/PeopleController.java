@@ -17,8 +17,11 @@ import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.application.work.worklist.ListService;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.web.cases.CaseAccessLogPage;
 import org.candour.web.common.AbstractPageController;
+import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.Pager;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -113,5 +116,17 @@ public class PeopleController extends AbstractPageController {
 
   private PeopleView view(Caller caller, Optional<LocalDate> day) {
     return found(peopleService.view(caller.user(), day));
+  }
+
+  /** View model of the access log for partnership data outside any case. */
+  public record PartnershipAccessLogPage(
+      List<Link> tabs, List<CaseAccessLogPage.Row> rows, Pager pager) {
+    static PartnershipAccessLogPage of(
+        ListRows.Page<ListRows.AccessLogRow> page, PeopleView view, Caller caller) {
+      return new PartnershipAccessLogPage(
+          PeopleUrls.tabs(caller, view, PeopleUrls.ACCESS_LOG),
+          CaseAccessLogPage.rows(page),
+          Pager.of(page, PeopleUrls.people(caller) + PeopleUrls.ACCESS_LOG + "?page="));
+    }
   }
 }

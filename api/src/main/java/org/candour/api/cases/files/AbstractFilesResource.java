@@ -11,10 +11,12 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
@@ -87,4 +89,7 @@ public abstract class AbstractFilesResource extends AbstractResource {
         Optional.ofNullable(replaces).map(Long::valueOf),
         BodySizeLimits.declaredLength(header(HttpHeaders.CONTENT_LENGTH)));
   }
+
+  /** The files attached to a case or meeting. */
+  public record AttachmentListResponse(List<AttachmentResponse> files) implements JsonResponse {}
 }

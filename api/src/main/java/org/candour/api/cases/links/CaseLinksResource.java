@@ -7,10 +7,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Map;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
 import org.candour.application.cases.links.CaseLinkService;
 import org.candour.application.common.command.CaseLinkCommand;
@@ -47,5 +49,23 @@ public class CaseLinksResource extends AbstractResource {
     json.validate();
     return OutcomeResponses.okWithoutETag(
         caseLinkService.execute(user, reference, command, options), CaseLinksResponse::of);
+  }
+
+  /** The linked cases that the client may know of, oldest link first. */
+  public record CaseLinksResponse(List<LinkResponse> links) implements JsonResponse {
+
+    /** One linked case. */
+    public record LinkResponse(
+        String reference, CaseLinkEvent.Relation reason, boolean openedByMistake) {}
+
+    static CaseLinksResponse of(CaseLinkService.Links links) {
+      return new CaseLinksResponse(
+          links.cases().stream()
+              .map(
+                  linked ->
+                      new LinkResponse(
+                          linked.reference(), linked.reason(), linked.openedByMistake()))
+              .toList());
+    }
   }
 }

@@ -6,12 +6,16 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.notes.NoteService;
+import org.candour.application.cases.notes.PrivateNote;
 import org.candour.domain.form.TextInput;
 import org.candour.http.MaxBodySize;
 
@@ -53,5 +57,30 @@ public class PrivateNotesResource extends AbstractResource {
                 text,
                 by,
                 done)));
+  }
+
+  /** The caller's private notes on a case. */
+  public record PrivateNotesResponse(List<NoteResponse> notes) implements JsonResponse {
+    /**
+     * A private note.
+     *
+     * @param by the due date, if the note is a task
+     * @param done whether the task is complete
+     */
+    public record NoteResponse(
+        String note, String text, Instant written, Optional<LocalDate> by, boolean done) {
+      static NoteResponse of(PrivateNote privateNote) {
+        return new NoteResponse(
+            privateNote.id(),
+            privateNote.text(),
+            privateNote.at(),
+            privateNote.by(),
+            privateNote.done());
+      }
+    }
+
+    static PrivateNotesResponse of(List<PrivateNote> notes) {
+      return new PrivateNotesResponse(notes.stream().map(NoteResponse::of).toList());
+    }
   }
 }

@@ -7,9 +7,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.application.cases.notes.shared.SharedNoteService;
@@ -40,5 +43,26 @@ public class SharedNotesResource extends AbstractResource {
     json.validate();
     return OutcomeResponses.okWithoutETag(
         sharedNoteService.add(user, reference, command, options), SharedNotesResponse::of);
+  }
+
+  /** The shared notes of a case, newest first. */
+  public record SharedNotesResponse(List<NoteResponse> notes) implements JsonResponse {
+
+    /** One note, identified by the sequence number of its entry. */
+    public record NoteResponse(long place, String text, String author, String role, Instant at) {}
+
+    static SharedNotesResponse of(CaseView view) {
+      return new SharedNotesResponse(
+          SharedNote.in(view).stream()
+              .map(
+                  note ->
+                      new NoteResponse(
+                          note.entry().sequence(),
+                          note.text(),
+                          note.author(),
+                          note.role(),
+                          note.at()))
+              .toList());
+    }
   }
 }

@@ -11,15 +11,18 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.Problem;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.problem.ProblemType;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.packs.PackListView;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.meetings.packs.PackView;
@@ -102,5 +105,34 @@ public abstract class AbstractPacksResource extends AbstractResource {
   @Produces(MediaType.WILDCARD)
   public Response downloadPdf(@PathParam("number") int number) {
     return DownloadResponses.pack(found(packs.open(user(), target(), number)));
+  }
+
+  /**
+   * The packs of a meeting or review.
+   *
+   * @param fresh the number of parts added since the last pack; counted only for users who may
+   *     create one
+   */
+  public record PacksResponse(List<PackLineResponse> packs, int fresh, boolean mayMake)
+      implements JsonResponse {
+
+    /**
+     * A pack in the list.
+     *
+     * @param number 1 for the first pack; later ones are supplements
+     * @param pages the page count; 0 while the pack is being built
+     */
+    public record PackLineResponse(int number, Instant made, String by, int pages)
+        implements JsonResponse {}
+
+    static PacksResponse of(PackListView view) {
+      return new PacksResponse(
+          view.packs().stream()
+              .map(
+                  pack -> new PackLineResponse(pack.number(), pack.made(), pack.by(), pack.pages()))
+              .toList(),
+          view.newParts(),
+          view.canCreate());
+    }
   }
 }

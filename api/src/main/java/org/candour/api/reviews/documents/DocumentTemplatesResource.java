@@ -7,8 +7,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.reviews.documents.DocumentTemplate;
 import org.candour.http.DownloadResponses;
@@ -31,5 +33,22 @@ public class DocumentTemplatesResource extends AbstractResource {
   public Response word(@PathParam("type") String type, @PathParam("form") String form) {
     return DownloadResponses.word(
         found(documentService.template(user(), Optional.empty(), type, form)));
+  }
+
+  /** The blank forms that the policy in force supplies. */
+  public record DocumentTemplatesResponse(List<TemplateResponse> templates)
+      implements JsonResponse {
+    /** One template. */
+    public record TemplateResponse(String type, String form, String name, List<String> headings) {}
+
+    static DocumentTemplatesResponse of(List<DocumentTemplate> templates) {
+      return new DocumentTemplatesResponse(
+          templates.stream()
+              .map(
+                  template ->
+                      new TemplateResponse(
+                          template.type(), template.id(), template.name(), template.headings()))
+              .toList());
+    }
   }
 }

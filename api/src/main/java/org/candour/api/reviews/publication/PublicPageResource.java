@@ -7,10 +7,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Map;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reviews.publication.PublicPageService;
 
@@ -31,5 +33,17 @@ public class PublicPageResource extends AbstractResource {
     boolean on = json.oneOf("turn", Map.of("on", true, "off", false), false);
     json.validate();
     return OutcomeResponses.okWithoutETag(publicPage.turn(user, on), PublicPageResponse::of);
+  }
+
+  /** Whether a partnership's public page is on, and everything that it has released. */
+  public record PublicPageResponse(boolean on, List<PublicReleaseResponse> releases)
+      implements JsonResponse {
+    static PublicPageResponse of(PublicPageService.Settings settings) {
+      return new PublicPageResponse(
+          settings.turnedOn().isPresent(),
+          settings.releases().stream()
+              .map(listed -> PublicReleaseResponse.of(listed.release(), listed.reference()))
+              .toList());
+    }
   }
 }

@@ -12,7 +12,9 @@ import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
@@ -56,6 +58,22 @@ public class LetterheadResource extends AbstractResource {
     } catch (IllegalArgumentException malformed) {
       json.addError("logo", "is not Base64.", "Send the PNG or JPEG file in Base64.");
       return Optional.empty();
+    }
+  }
+
+  /** A partnership's letterhead. The logo is a PNG image in Base64. */
+  public record LetterheadResponse(
+      String address, String telephone, String email, Optional<String> logo)
+      implements JsonResponse {
+
+    static LetterheadResponse of(LetterheadRow row) {
+      return new LetterheadResponse(
+          row.address(),
+          row.telephone(),
+          row.email(),
+          row.hasLogo()
+              ? Optional.of(Base64.getEncoder().encodeToString(row.logo().array()))
+              : Optional.empty());
     }
   }
 }

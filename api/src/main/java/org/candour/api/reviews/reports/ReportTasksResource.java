@@ -3,8 +3,11 @@ package org.candour.api.reviews.reports;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.reviews.reports.ReportService;
+import org.candour.application.reviews.reports.ReportTask;
 
 /** REST endpoint for the reports that the caller has to sign off or change. */
 @Path("partnerships/{partnership}/report-tasks")
@@ -16,4 +19,7 @@ public class ReportTasksResource extends AbstractResource {
   public ReportTasksResponse list() {
     return new ReportTasksResponse(reportService.tasks(caller().user()));
   }
+
+  /** The reports that the caller has to sign off or change. */
+  public record ReportTasksResponse(List<ReportTask> tasks) implements JsonResponse {}
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.LocalDate;
-import org.candour.api.common.view.DeadlineCalculationResponse;
+import org.candour.api.common.view.DueResponse.DeadlineCalculationResponse;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.time.CountingConvention;
 import org.candour.domain.time.Limit;

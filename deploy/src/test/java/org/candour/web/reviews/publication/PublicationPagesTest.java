@@ -33,6 +33,7 @@ import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
 import org.candour.web.reviews.documents.StepDocuments;
+import org.candour.web.reviews.publication.ReleaseController.WithdrawReleasePage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

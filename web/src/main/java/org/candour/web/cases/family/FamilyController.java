@@ -207,4 +207,21 @@ public class FamilyController extends AbstractPageController {
   private static FamilyMember find(CaseView view, String member) {
     return found(view.family().member(member));
   }
+
+  /**
+   * View model of the page that confirms removing a relative.
+   *
+   * @param related the people whose relationship is to this person
+   */
+  public record RemoveRelativePage(FamilyMemberView relative, List<String> related) {
+    static RemoveRelativePage of(CaseView view, FamilyMember relative) {
+      return new RemoveRelativePage(
+          FamilyMemberView.of(view, relative),
+          view.family().members().stream()
+              .filter(
+                  other -> other.links().stream().anyMatch(link -> link.to().equals(relative.id())))
+              .map(FamilyMember::displayName)
+              .toList());
+    }
+  }
 }

@@ -23,6 +23,7 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.Question;
 
 /**
  * The form that adds a relative or changes a member. A change saves only what the user edited.
@@ -155,4 +156,23 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
         FamilyQuestions.of(PREFIX, fields(), edits().forRedisplay(), errors),
         edits().shown());
   }
+
+  /**
+   * View model of the form that adds or changes a family member.
+   *
+   * @param removeUrl empty for the subject and for a new relative
+   * @param personPrompt the blank choice of whose relative they are; empty if there is one subject
+   * @param fingerprints the stored details that the form shows, for detecting concurrent edits
+   */
+  public record FamilyMemberPage(
+      String heading,
+      String action,
+      String cancelUrl,
+      String removeUrl,
+      boolean adding,
+      boolean subject,
+      boolean moreOpen,
+      String personPrompt,
+      Map<String, Question> questions,
+      String fingerprints) {}
 }

@@ -116,4 +116,14 @@ record NoticesForm(
   private static String field(NoticeView notice) {
     return "notice-" + notice.step();
   }
+
+  /** View model of the page on which the notices of one decision are sent together. */
+  public record NoticesPage(String caseTitle, String action, String back, List<Notice> notices) {
+    /**
+     * One notice, with the ways to deal with it.
+     *
+     * @param page its task's name, linked to the page of its own step
+     */
+    public record Notice(String field, Link page, String hint, List<Option> options) {}
+  }
 }

@@ -11,8 +11,12 @@ import org.candour.application.meetings.business.ItemContent;
 import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Body;
+import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.RecurringObligation;
+import org.candour.web.common.Badge;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
@@ -106,5 +110,41 @@ public record BodyPage(
   /** Returns the URL of a body. */
   public static String url(Caller caller, String body) {
     return Urls.inPartnership(caller, "groups", body);
+  }
+
+  /** One occurrence of a recurring obligation, with its status. */
+  public record OccurrenceView(Badge badge, String message, ReasonView rule) {
+
+    static OccurrenceView of(RecurringObligation recurring, Instant now) {
+      ExpectedOccurrence expected = recurring.expected();
+      return new OccurrenceView(
+          badge(expected, now), expected.message(), ReasonView.of(recurring.rule()));
+    }
+
+    private static Badge badge(ExpectedOccurrence expected, Instant now) {
+      return switch (expected.state()) {
+        case KEPT -> new Badge(Badge.Look.DONE, "Completed");
+        case SET -> new Badge(Badge.Look.TRACK, "Booked in time");
+        case OPEN, OVERDUE -> Badge.due(LondonTime.endOf(expected.by()), now);
+        case MISSED -> new Badge(Badge.Look.RISK, "Missed");
+        case UNUSUAL -> new Badge(Badge.Look.REST, "Outside the usual dates");
+      };
+    }
+
+    /**
+     * Returns the occurrences that are still open or were met. Missed ones are listed separately.
+     */
+    static List<OccurrenceView> notMissed(List<RecurringObligation> all, Instant now) {
+      return all.stream().filter(r -> !missed(r)).map(r -> of(r, now)).toList();
+    }
+
+    /** Returns the occurrences that were missed and can no longer be met. */
+    static List<OccurrenceView> missed(List<RecurringObligation> all, Instant now) {
+      return all.stream().filter(OccurrenceView::missed).map(r -> of(r, now)).toList();
+    }
+
+    private static boolean missed(RecurringObligation recurring) {
+      return recurring.expected().state() == ExpectedOccurrence.State.MISSED;
+    }
   }
 }

@@ -15,6 +15,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
+import org.candour.web.meetings.business.MotionForm.MotionPage;
 
 /**
  * View model of a meeting's open item, when it is ordinary business.

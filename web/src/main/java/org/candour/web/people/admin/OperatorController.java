@@ -132,4 +132,7 @@ public class OperatorController extends AbstractPageController {
   private static Page subpage(String title) {
     return Page.plain(title).withBreadcrumbs(Link.to(TITLE, ADDRESS));
   }
+
+  /** View model of the confirmation for closing or reopening a partnership. */
+  public record ClosePartnershipPage(String id, String name, boolean closed) {}
 }

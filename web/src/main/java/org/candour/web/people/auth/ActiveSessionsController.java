@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.people.auth.ActiveSession;
 import org.candour.application.people.auth.SessionService;
+import org.candour.domain.time.LondonTime;
 import org.candour.http.SessionCookie;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
@@ -41,5 +42,28 @@ public class ActiveSessionsController extends AbstractPageController {
     Optional<String> handle = Optional.ofNullable(which).filter(w -> !w.isEmpty());
     SessionCookie.in(request).ifPresent(here -> sessions.endOtherSessions(here, handle));
     return PageResponses.redirectTo(ADDRESS, FlashMessage.SIGNED_OUT);
+  }
+
+  /**
+   * View model listing the user's active sessions.
+   *
+   * @param elsewhere whether there are sessions other than the current one
+   */
+  public record ActiveSessionsPage(List<Line> lines, boolean elsewhere) {
+    public record Line(String handle, String since, String seen, boolean here) {}
+
+    static ActiveSessionsPage of(List<ActiveSession> all) {
+      return new ActiveSessionsPage(
+          all.stream()
+              .map(
+                  activeSession ->
+                      new Line(
+                          activeSession.handle(),
+                          LondonTime.format(activeSession.since()),
+                          LondonTime.format(activeSession.seen()),
+                          activeSession.here()))
+              .toList(),
+          all.stream().anyMatch(activeSession -> !activeSession.here()));
+    }
   }
 }

@@ -5,6 +5,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.sandbox.SandboxService;
@@ -109,5 +110,36 @@ public class SandboxController extends AbstractPageController {
 
   private static String work(PartnershipId sandbox) {
     return Urls.of("p", sandbox.value(), "work");
+  }
+
+  /**
+   * View model of the controls inside a sandbox: its clock, and the people whom the user can act
+   * as.
+   */
+  public record SandboxControlsPage(
+      String here, String work, String out, boolean plays, List<Persona> people) {
+    public SandboxControlsPage {
+      people = List.copyOf(people);
+    }
+
+    /** A person whom the user can act as. */
+    public record Persona(String id, String name, boolean mine) {}
+
+    static SandboxControlsPage of(SandboxState state, String base) {
+      String currentPersona = state.plays().map(PersonId::value).orElse("");
+      return new SandboxControlsPage(
+          base + "/sandbox",
+          base + "/work",
+          Urls.of("p", state.whose().value(), "work"),
+          !currentPersona.isEmpty(),
+          state.people().stream()
+              .map(
+                  personRow ->
+                      new Persona(
+                          personRow.person().value(),
+                          personRow.name(),
+                          personRow.person().value().equals(currentPersona)))
+              .toList());
+    }
   }
 }

@@ -12,6 +12,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
+import org.candour.web.policy.builder.OverviewPageFactory.OverviewPage;
 import org.candour.web.policy.parts.DraftLoader;
 import org.candour.web.policy.parts.OpenDraft;
 

@@ -28,8 +28,8 @@ import org.candour.domain.quorum.vote.VotingNotSet;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
 import org.candour.web.common.Link;
-import org.candour.web.policy.builder.OverviewPage.Line;
-import org.candour.web.policy.builder.OverviewPage.Table;
+import org.candour.web.policy.builder.OverviewPageFactory.OverviewPage.Line;
+import org.candour.web.policy.builder.OverviewPageFactory.OverviewPage.Table;
 import org.candour.web.policy.parts.OpenDraft;
 
 /**
@@ -242,5 +242,20 @@ record OverviewPageFactory(
           }
         });
     return lines;
+  }
+
+  /**
+   * View model of an overview: one table, or one for each review type.
+   *
+   * @param actions the buttons above the tables
+   */
+  public record OverviewPage(
+      EditorHeader header, List<String> headings, List<Table> tables, List<Link> actions) {
+
+    /** A table with its caption. */
+    public record Table(String caption, List<Line> lines) {}
+
+    /** A row, headed by a link to the form that changes it. */
+    public record Line(Link link, List<String> cells) {}
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftService;
+import org.candour.application.policy.InheritedChanges;
 import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
@@ -121,5 +122,23 @@ public class VersionsController extends AbstractPageController {
         "policy/drafts/withdrawal.vm",
         PolicyUrls.belowVersions(caller, "Withdraw version " + version),
         VersionWithdrawalPage.of(caller, view, versionService.survivingChanges(user(), view)));
+  }
+
+  /**
+   * View model of the form that withdraws a version before it takes effect.
+   *
+   * @param kept the later versions that also have its changes
+   */
+  public record VersionWithdrawalPage(
+      int version, String from, String action, String back, List<RetainedChangesView> kept) {
+
+    static VersionWithdrawalPage of(Caller caller, VersionView view, List<InheritedChanges> kept) {
+      return new VersionWithdrawalPage(
+          view.version(),
+          LondonTime.format(view.from()),
+          PolicyUrls.version(caller, view.version()) + "/withdrawal",
+          PolicyUrls.versions(caller),
+          RetainedChangesView.all(kept));
+    }
   }
 }

@@ -9,13 +9,16 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.PublicationCommand;
+import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.publication.PublicationService;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.time.LondonTime;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
@@ -221,5 +224,35 @@ public class ReleaseController extends AbstractTaskController {
 
   private ReleaseView release(PublicationView view) {
     return found(view.release(review, step));
+  }
+
+  /**
+   * View model of the form that takes a release down.
+   *
+   * @param staysUntil the earliest day for an ordinary removal; empty if that has passed
+   * @param address its address on another website, where the service cannot remove it
+   */
+  public record WithdrawReleasePage(
+      CaseHeader head,
+      String action,
+      String back,
+      String title,
+      String staysUntil,
+      String address) {
+
+    static WithdrawReleasePage of(PublicationView view, ReleaseView release) {
+      CaseView caseView = view.caseView();
+      return new WithdrawReleasePage(
+          CaseHeader.of(caseView, "/report"),
+          PublicationUrls.release(caseView, release) + "/withdraw",
+          PublicationUrls.page(caseView),
+          release.published().map(ReleaseRow::title).orElse(""),
+          release
+              .earliestRemoval()
+              .filter(view.today()::isBefore)
+              .map(LondonTime::format)
+              .orElse(""),
+          release.published().map(ReleaseRow::address).orElse(""));
+    }
   }
 }

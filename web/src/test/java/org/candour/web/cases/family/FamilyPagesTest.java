@@ -15,6 +15,7 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.family.FamilyController.RemoveRelativePage;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.Tag;

@@ -8,6 +8,7 @@ import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.web.CasePageFixture;
+import org.candour.web.cases.history.EntryController.EntryPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

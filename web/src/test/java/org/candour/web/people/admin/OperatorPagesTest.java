@@ -16,6 +16,7 @@ import org.candour.application.people.admin.TenantSummary;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
+import org.candour.web.people.admin.OperatorController.ClosePartnershipPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -55,6 +55,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.policy.ChangeSummary;
 import org.candour.web.policy.DraftRevisionToken;
+import org.candour.web.policy.drafts.VersionsController.VersionWithdrawalPage;
 import org.candour.web.policy.parts.DraftReviewForm;
 import org.candour.web.policy.parts.QuestionView;
 import org.junit.jupiter.api.DisplayName;

@@ -22,6 +22,7 @@ import org.candour.web.common.Page;
 import org.candour.web.policy.builder.TemplateDraft;
 import org.candour.web.policy.tasks.OpenQuestions.Question;
 import org.candour.web.policy.tasks.SetupStep.Status;
+import org.candour.web.policy.tasks.SetupTasksController.SetupTasksPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
