@@ -2,8 +2,6 @@ package org.candour.api.cases;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import org.candour.api.common.json.JsonAnswerParser;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ContactCommand;
@@ -63,7 +61,6 @@ final class ContactCommandParser {
   }
 
   private static Map<String, Value> details(JsonRequest json, List<Field> fields) {
-    return new JsonAnswerParser(fields.stream().collect(Collectors.groupingBy(Field::id)))
-        .parseAll(json, "details");
+    return FamilyCommandParser.parser(fields).parseAll(json, "details");
   }
 }

@@ -106,7 +106,7 @@ final class FamilyCommandParser {
     return parser(FamilyFields.ofRelative(people)).parseAll(json, DETAILS);
   }
 
-  private static JsonAnswerParser parser(List<Field> fields) {
+  static JsonAnswerParser parser(List<Field> fields) {
     return new JsonAnswerParser(fields.stream().collect(Collectors.groupingBy(Field::id)));
   }
 }

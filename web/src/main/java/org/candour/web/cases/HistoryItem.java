@@ -22,12 +22,7 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
    * @param proof downloads the proof of a decision
    * @param confirm lets an attendee confirm or dispute the meeting record
    */
-  public record Links(String correct, String erase, String proof, String confirm) {
-    /** Creates the links of an entry that is not based on a meeting. */
-    public Links(String correct, String erase, String proof) {
-      this(correct, erase, proof, "");
-    }
-  }
+  public record Links(String correct, String erase, String proof, String confirm) {}
 
   /** A flag that the entry received when it was validated. */
   public record Note(String label, String colour, String message) {

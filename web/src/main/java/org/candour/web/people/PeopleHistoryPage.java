@@ -39,6 +39,7 @@ public record PeopleHistoryPage(List<Link> tabs, boolean chainHolds, List<Histor
         EntryErasurePolicy.canErase(caller, entry)
             ? PeopleUrls.erase(caller, entry.sequence())
             : "",
+        "",
         "");
   }
 }

@@ -69,7 +69,7 @@ public record AgencyCard(
   }
 
   /** Returns the candidates for contact, including existing representatives. */
-  private static List<Representative> candidates(AgencyRepresentatives agency) {
+  public static List<Representative> candidates(AgencyRepresentatives agency) {
     return Stream.concat(
             agency.named().stream()
                 .filter(representative -> !representative.contact() && !representative.left()),

@@ -41,12 +41,7 @@ public record FamilyMemberView(
   /** Builds the view of a member, with the details that the user can see. */
   public static FamilyMemberView of(CaseView view, FamilyMember member) {
     Family family = view.family();
-    String born =
-        member
-            .born()
-            .map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText())
-            .orElse("");
-    String circumstances = circumstances(member, born);
+    String circumstances = circumstances(member);
     return new FamilyMemberView(
         member.displayName(),
         member
@@ -105,12 +100,18 @@ public record FamilyMemberView(
         .toList();
   }
 
-  private static String circumstances(FamilyMember member, String born) {
+  /** Says when they were born or are due; empty if that is not known. */
+  public static String birth(FamilyMember member) {
+    String verb = member.isUnborn() ? "due " : "born ";
+    return member.born().map(day -> verb + day.displayText()).orElse("");
+  }
+
+  private static String circumstances(FamilyMember member) {
     if (member.hasDied()) {
       return ("died " + member.diedOn().map(Value::displayText).orElse("")).strip();
     }
     if (member.isUnborn()) {
-      return born;
+      return birth(member);
     }
     return member.livesElsewhere() ? "lives elsewhere" : "";
   }

@@ -202,10 +202,7 @@ public record LimitedCasePage(
   private static Person person(FamilyMember member, CaseView view) {
     return new Person(
         member.displayName(),
-        member
-            .born()
-            .map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText())
-            .orElse(""),
+        FamilyMemberView.birth(member),
         view.family().relationshipOf(member)
             + death(member)
             + member.otherNames().map(names -> ". Also known as " + names).orElse("")

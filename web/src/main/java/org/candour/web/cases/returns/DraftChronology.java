@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.domain.criteria.Value;
@@ -107,11 +108,8 @@ record DraftChronology(ReturnView view, PathwayQuestion question) {
   }
 
   ReturnCommand save(Value value) {
+    ReturnLocator at = view.locator();
     return new ReturnCommand.SaveReturn(
-        view.locator().review(),
-        view.locator().step(),
-        view.locator().agency(),
-        Map.of(field().id(), value),
-        view.seen());
+        at.review(), at.step(), at.agency(), Map.of(field().id(), value), view.seen());
   }
 }

@@ -10,7 +10,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.command.ReturnChangeCommand;
@@ -23,6 +22,7 @@ import org.candour.engine.text.FrameworkNames;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.cases.access.AgencyCard;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
@@ -159,12 +159,7 @@ public class ReturnChangeController extends AbstractReturnController {
     List<Option> people =
         accessService.contacts(user(), reference).stream()
             .filter(found -> found.agency().equals(agency))
-            .flatMap(
-                found ->
-                    Stream.concat(
-                        found.named().stream()
-                            .filter(person -> !person.contact() && !person.left()),
-                        found.others().stream()))
+            .flatMap(found -> AgencyCard.candidates(found).stream())
             .filter(person -> view.names().containsKey(person.person()))
             .map(person -> new Option(person.person(), person.name() + ", " + person.capacity()))
             .toList();

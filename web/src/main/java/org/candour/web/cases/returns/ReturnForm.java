@@ -134,15 +134,12 @@ record ReturnForm(ReturnView view, FormData formData) {
     option()
         .filter(id -> options().size() > 1 && !view.chosen().equals(Optional.of(id)))
         .ifPresent(id -> changes.put(ReturnView.CHOSEN, new Value.Choice(id)));
+    ReturnLocator at = view.locator();
     return changes.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new ReturnCommand.SaveReturn(
-                view.locator().review(),
-                view.locator().step(),
-                view.locator().agency(),
-                changes,
-                view.seen()));
+                at.review(), at.step(), at.agency(), changes, view.seen()));
   }
 
   /** Builds the command that sends the whole return. */
@@ -200,33 +197,23 @@ record ReturnForm(ReturnView view, FormData formData) {
 
   /** Builds the command that requests a manager's approval, for use once the changes are saved. */
   ReturnCommand requestApproval() {
+    ReturnLocator at = view.locator();
     return new ReturnCommand.AskForWord(
-        view.locator().review(),
-        view.locator().step(),
-        view.locator().agency(),
-        MANAGER.get(formData),
-        option(),
-        view.seen());
+        at.review(), at.step(), at.agency(), MANAGER.get(formData), option(), view.seen());
   }
 
   /** Builds the command that hands the return back to its author. */
   ReturnCommand sendBack() {
+    ReturnLocator at = view.locator();
     return new ReturnCommand.HandBackReturn(
-        view.locator().review(),
-        view.locator().step(),
-        view.locator().agency(),
-        formData.text(REASON));
+        at.review(), at.step(), at.agency(), formData.text(REASON));
   }
 
   /** Builds the command that sends an option with the given answers. */
   ReturnCommand answer(Optional<String> option, Map<String, Value> answers) {
+    ReturnLocator at = view.locator();
     return new ReturnCommand.SendReturn(
-        view.locator().review(),
-        view.locator().step(),
-        view.locator().agency(),
-        option,
-        answers,
-        view.seen());
+        at.review(), at.step(), at.agency(), option, answers, view.seen());
   }
 
   /** Returns an error if there are options and none is selected, either now or in the draft. */
@@ -241,13 +228,12 @@ record ReturnForm(ReturnView view, FormData formData) {
 
   /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError toError(Reason reason) {
-    return FieldError.of(reason, controlFor(reason.field().orElse("")));
+    return FieldError.atAnswer(
+        reason, view.askedQuestions(), controlFor(reason.field().orElse("")));
   }
 
   private String controlFor(String field) {
-    if (view.askedQuestions().stream().anyMatch(question -> question.field().id().equals(field))) {
-      return FormAnswers.ANSWER + field;
-    }
+
     if (field.equals("answer") && options().size() > 1) {
       return OPTION;
     }

@@ -12,7 +12,6 @@ import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
-import org.candour.application.common.store.admin.SandboxId;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.web.cases.CaseHeader;
@@ -28,7 +27,7 @@ public class ReturnsTab {
 
   /** Returns whether this user's partnership sends emails. A practice area never does. */
   public boolean sendsEmail(Caller caller) {
-    return email.hasServer() && !SandboxId.isSandbox(caller.user().partnership());
+    return email.isEnabled(caller);
   }
 
   /** Shows the tab as it is after a command, under what the command did. */

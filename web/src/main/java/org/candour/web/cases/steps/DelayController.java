@@ -30,10 +30,13 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 /** Records, reviews or ends the delay of a review. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/delay")
 public class DelayController extends AbstractTaskController {
-  private static final String SELECT_CAUSE = "Select what is holding up the review";
+
   private static final Control<DelayKind> CAUSE =
-      Control.choice("cause", List.of(DelayKind.values()), DelayKind::name, SELECT_CAUSE)
-          .required(SELECT_CAUSE);
+      Control.choice(
+          "cause",
+          List.of(DelayKind.values()),
+          DelayKind::name,
+          "Select what is holding up the review");
   private static final Control<String> REASON =
       Control.narrative(DelayEvent.REASON, "The reason").required("Enter the reason for the delay");
   private static final Control<LocalDate> SINCE =

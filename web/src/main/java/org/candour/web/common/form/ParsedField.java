@@ -113,7 +113,7 @@ public record ParsedField(Optional<Value> value, Optional<String> error) {
         && field.options().stream().noneMatch(o -> o.id().equals(NOT_KNOWN));
   }
 
-  private static String formatMessage(Field field) {
+  static String formatMessage(Field field) {
     return "“" + field.label() + "” " + field.kind().describeRequirement(field.options());
   }
 }

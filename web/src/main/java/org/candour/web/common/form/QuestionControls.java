@@ -23,8 +23,7 @@ public final class QuestionControls {
 
   /** Accepts any answer of the question's kind, including part of a date. */
   public static Control<Value> answer(String name, Field question) {
-    String message =
-        "“" + question.label() + "” " + question.kind().describeRequirement(question.options());
+    String message = ParsedField.formatMessage(question);
     return Control.of(name, question).check(value -> question.validate(value).isEmpty(), message);
   }
 

@@ -8,6 +8,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.command.DutyCommand;
 import org.candour.application.common.request.Caller;
@@ -122,7 +123,6 @@ public class StandingDutyController extends AbstractPageController {
   private static Control<ReportPeriod> periodControl(List<ReportPeriod> periods) {
     String message = "Select the period that the report covers";
     return Control.choice(DutyEvent.DutyDone.COVERS, periods, ReportPeriod::id, message)
-        .required(message)
         .onlyIf(data -> !periods.isEmpty());
   }
 
@@ -176,10 +176,7 @@ public class StandingDutyController extends AbstractPageController {
   }
 
   static BodyView view(DutyService dutyService, Caller caller, String duty) {
-    RecurringDuty recurringDuty = caller.framework().duties().get(duty);
-    if (recurringDuty == null) {
-      throw new NotFoundException();
-    }
+    RecurringDuty recurringDuty = found(Optional.ofNullable(caller.framework().duties().get(duty)));
     return found(dutyService.of(caller.user(), recurringDuty.body().orElse("")));
   }
 

@@ -111,18 +111,11 @@ public class OperatorController extends AbstractPageController {
   }
 
   private TenantSummary tenant(String id) {
+    PartnershipId wanted = found(PartnershipId.parse(id));
     return adminService().all().stream()
-        .filter(tenantSummary -> tenantSummary.id().equals(id(id)))
+        .filter(tenantSummary -> tenantSummary.id().equals(wanted))
         .findFirst()
         .orElseThrow(NotFoundException::new);
-  }
-
-  private static PartnershipId id(String id) {
-    try {
-      return new PartnershipId(id);
-    } catch (IllegalArgumentException malformed) {
-      throw new NotFoundException(malformed);
-    }
   }
 
   private TenantAdminService adminService() {

@@ -16,9 +16,6 @@ import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.AcceptsFileUpload;
-import org.candour.web.common.Link;
-import org.candour.web.common.MenuSection;
-import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
@@ -55,7 +52,8 @@ public class DirectoryImportController extends AbstractPageController {
     int rows = result.preview().taken().size();
     return PageResponses.show(
         "organisations/imported.vm",
-        page(caller).withBanner(Plural.groupedCount(rows, "row") + " imported."),
+        OrganisationsController.subpage(caller, TITLE)
+            .withBanner(Plural.groupedCount(rows, "row") + " imported."),
         new ImportedPage(
             result.links().stream().map(link -> InvitationLinkPage.of(link, request)).toList(),
             OrganisationsController.url(caller)));
@@ -77,12 +75,7 @@ public class DirectoryImportController extends AbstractPageController {
             "Save organisations",
             directory + "/import",
             directory),
-        page(caller));
-  }
-
-  private static Page page(Caller caller) {
-    return Page.of(caller, MenuSection.SETTINGS, TITLE)
-        .withBreadcrumbs(Link.to("Organisations", OrganisationsController.url(caller)));
+        OrganisationsController.subpage(caller, TITLE));
   }
 
   private Caller requireManager() {

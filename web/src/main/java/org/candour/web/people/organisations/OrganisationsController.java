@@ -207,7 +207,7 @@ public class OrganisationsController extends AbstractPageController {
         + " with that email address, so no new invitation was sent.";
   }
 
-  private static Page subpage(Caller caller, String title) {
+  static Page subpage(Caller caller, String title) {
     return Page.of(caller, MenuSection.SETTINGS, title)
         .withBreadcrumbs(Link.to("Organisations", url(caller)));
   }

@@ -78,7 +78,7 @@ public class SandboxController extends AbstractPageController {
               .person("plays")
               .ifPresent(plays -> sandboxService.actAs(sandbox, realUser(), plays));
     }
-    return PageResponses.redirectTo(work(sandbox));
+    return PageResponses.redirectTo(Urls.of("p", partnership, "work"));
   }
 
   /** Opens a sandbox with the policy in force or a draft, or closes it. */
@@ -106,10 +106,6 @@ public class SandboxController extends AbstractPageController {
 
   private Optional<SandboxState> currentSandbox() {
     return SandboxBanner.state(request);
-  }
-
-  private static String work(PartnershipId sandbox) {
-    return Urls.of("p", sandbox.value(), "work");
   }
 
   /**

@@ -3,7 +3,6 @@ package org.candour.web.policy.casemigration;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -65,25 +64,16 @@ public class CaseMigrationController extends AbstractPageController {
     VersionView view = version(caller);
     boolean dryRun = DRY_RUN_ACTIONS.contains(formData.text("do"));
     require(dryRun ? view.canStartDryRun(caller) : caller.canEditPolicy());
-    return switch (formData.text("do")) {
-      case "try" -> {
-        if (dryRunService
-            .begin(caller.user(), DryRunService.version(version), text(view))
-            .isEmpty()) {
-          throw new NotFoundException();
-        }
-        yield redirectToSelf(caller);
+    String run = DryRunService.version(version);
+    switch (formData.text("do")) {
+      case "try" -> require(dryRunService.begin(caller.user(), run, text(view)).isPresent());
+      case "stop-trying" -> dryRunService.stop(caller.user(), run);
+      case "stop-moving" -> caseMigrationService.stop(caller.user(), version);
+      default -> {
+        return migrate(caller, formData);
       }
-      case "stop-trying" -> {
-        dryRunService.stop(caller.user(), DryRunService.version(version));
-        yield redirectToSelf(caller);
-      }
-      case "stop-moving" -> {
-        caseMigrationService.stop(caller.user(), version);
-        yield redirectToSelf(caller);
-      }
-      default -> migrate(caller, formData);
-    };
+    }
+    return redirectToSelf(caller);
   }
 
   private Response migrate(Caller caller, FormData data) {
@@ -101,11 +91,7 @@ public class CaseMigrationController extends AbstractPageController {
   }
 
   private String url(Caller caller) {
-    return base(caller) + Urls.of("policy", "versions", Integer.toString(version), "cases");
-  }
-
-  private static String base(Caller caller) {
-    return Urls.inPartnership(caller);
+    return Urls.inPartnership(caller, "policy", "versions", Integer.toString(version), "cases");
   }
 
   /** Loads a version that has a text, either published or sent for approval. */
@@ -130,7 +116,7 @@ public class CaseMigrationController extends AbstractPageController {
     CaseMigrationPage.PageContext context =
         new CaseMigrationPage.PageContext(
             version,
-            base(caller),
+            Urls.inPartnership(caller),
             view.canMigrateCases(caller),
             view.canStartDryRun(caller),
             whyUnavailable(view, caller),
@@ -142,7 +128,7 @@ public class CaseMigrationController extends AbstractPageController {
     return new FormPage(
         "casemigration/moves.vm",
         Page.of(caller, MenuSection.POLICY, "Version " + version + " and live cases")
-            .withBreadcrumbs(Link.to("Policy", base(caller) + "/policy")),
+            .withBreadcrumbs(Link.to("Policy", Urls.inPartnership(caller, "policy"))),
         CaseMigrationPage.of(context, dryRun, caseMigrationService.view(user(), version)));
   }
 
