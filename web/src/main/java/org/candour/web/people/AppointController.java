@@ -29,7 +29,7 @@ public class AppointController extends AbstractPeopleController {
   public Response send(FormData data) {
     AppointmentForm form = open(data);
     return form.advance(
-        onPeople(() -> form.appointment()),
+        onPeople(form::appointment),
         view ->
             PageResponses.redirectTo(
                 PeopleUrls.person(form.caller(), form.person()), FlashMessage.APPOINTED));
