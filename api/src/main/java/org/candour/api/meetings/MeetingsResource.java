@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
@@ -45,9 +46,6 @@ public class MeetingsResource extends AbstractResource {
 
   private static final OutcomeResponses<BodyView> BODY_RESPONSES =
       new OutcomeResponses<>(BodyResponse::of, BodyView::tag);
-
-  /** Body size limit in bytes. A decision may contain several narratives. */
-  private static final int MAX_BODY_BYTES = 256 * 1024;
 
   @Inject ListService listService;
   @Inject DutyService dutyService;
@@ -106,8 +104,7 @@ public class MeetingsResource extends AbstractResource {
   @GET
   @Path("bodies/{body}/meetings/{meeting}")
   public Response get() {
-    return found(
-        meetingService.view(user(), body, meeting).map(view -> MEETING_RESPONSES.ok(view).build()));
+    return MEETING_RESPONSES.ok(found(meetingService.view(user(), body, meeting))).build();
   }
 
   /** Returns the answers that the record already holds for an item's decision. */
@@ -131,7 +128,7 @@ public class MeetingsResource extends AbstractResource {
   @POST
   @Path("bodies/{body}/meetings/{meeting}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(SEVERAL_NARRATIVES)
   public Response record(JsonRequest json) {
     TenantUser user = user();
     MeetingView view = found(meetingService.view(user, body, meeting));
@@ -155,4 +152,7 @@ public class MeetingsResource extends AbstractResource {
   public record BodyRow(String body, String name) {}
 
   public record Meetings(List<MeetingRowResponse> meetings) implements JsonResponse {}
+
+  /** The answers that the record already holds for a decision, by question id. */
+  public record SuggestedAnswersResponse(Map<String, String> answers) implements JsonResponse {}
 }

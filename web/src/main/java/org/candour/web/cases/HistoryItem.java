@@ -1,6 +1,7 @@
 package org.candour.web.cases;
 
 import java.util.List;
+import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.engine.text.FormattedAnswer;
@@ -21,12 +22,7 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
    * @param proof downloads the proof of a decision
    * @param confirm lets an attendee confirm or dispute the meeting record
    */
-  public record Links(String correct, String erase, String proof, String confirm) {
-    /** Creates the links of an entry that is not based on a meeting. */
-    public Links(String correct, String erase, String proof) {
-      this(correct, erase, proof, "");
-    }
-  }
+  public record Links(String correct, String erase, String proof, String confirm) {}
 
   /** A flag that the entry received when it was validated. */
   public record Note(String label, String colour, String message) {
@@ -45,6 +41,11 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
   /** Returns the URL of an entry's own page, given the URL of its case. */
   public static String url(String caseUrl, long sequence) {
     return caseUrl + Urls.of("history", Long.toString(sequence));
+  }
+
+  /** Returns the URL of an action on an entry, such as "correct". */
+  public static String url(CaseView view, long sequence, String action) {
+    return url(CaseHeader.url(view), sequence) + Urls.of(action);
   }
 
   /** Whether the entry includes a chronology, which has its own page. */

@@ -11,14 +11,16 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
-import org.candour.api.common.problem.ProblemException;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.files.FilesView;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.TenantUser;
 import org.candour.http.BodySizeLimits;
@@ -43,13 +45,8 @@ public abstract class AbstractFilesResource extends AbstractResource {
   /** Lists the files visible to the caller, newest first. */
   @GET
   public AttachmentListResponse list() {
-    return attachments
-        .list(user(), target())
-        .map(
-            view ->
-                new AttachmentListResponse(
-                    view.files().stream().map(AttachmentResponse::of).toList()))
-        .orElseThrow(ProblemException::notFound);
+    FilesView view = found(attachments.list(user(), target()));
+    return new AttachmentListResponse(view.files().stream().map(AttachmentResponse::of).toList());
   }
 
   /** Downloads a file. */
@@ -92,4 +89,7 @@ public abstract class AbstractFilesResource extends AbstractResource {
         Optional.ofNullable(replaces).map(Long::valueOf),
         BodySizeLimits.declaredLength(header(HttpHeaders.CONTENT_LENGTH)));
   }
+
+  /** The files attached to a case or meeting. */
+  public record AttachmentListResponse(List<AttachmentResponse> files) implements JsonResponse {}
 }

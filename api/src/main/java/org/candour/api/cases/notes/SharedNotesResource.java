@@ -7,9 +7,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.util.List;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.application.cases.notes.shared.SharedNoteService;
@@ -21,9 +24,6 @@ import org.candour.http.MaxBodySize;
 /** REST endpoint for the notes that the full readers of a case share. */
 @Path("partnerships/{partnership}/cases/{reference}/shared-notes")
 public class SharedNotesResource extends AbstractResource {
-
-  private static final int MAX_BODY_BYTES = 128 * 1024;
-
   @Inject SharedNoteService sharedNoteService;
 
   @GET
@@ -35,7 +35,7 @@ public class SharedNotesResource extends AbstractResource {
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @MaxBodySize(MAX_BODY_BYTES)
+  @MaxBodySize(ONE_NARRATIVE)
   public Response add(JsonRequest json) {
     TenantUser user = caller().user();
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(json.narrative("text"));
@@ -43,5 +43,26 @@ public class SharedNotesResource extends AbstractResource {
     json.validate();
     return OutcomeResponses.okWithoutETag(
         sharedNoteService.add(user, reference, command, options), SharedNotesResponse::of);
+  }
+
+  /** The shared notes of a case, newest first. */
+  public record SharedNotesResponse(List<NoteResponse> notes) implements JsonResponse {
+
+    /** One note, identified by the sequence number of its entry. */
+    public record NoteResponse(long place, String text, String author, String role, Instant at) {}
+
+    static SharedNotesResponse of(CaseView view) {
+      return new SharedNotesResponse(
+          SharedNote.in(view).stream()
+              .map(
+                  note ->
+                      new NoteResponse(
+                          note.entry().sequence(),
+                          note.text(),
+                          note.author(),
+                          note.role(),
+                          note.at()))
+              .toList());
+    }
   }
 }

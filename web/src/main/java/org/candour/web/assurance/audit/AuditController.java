@@ -23,6 +23,7 @@ import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.audit.AuditFields;
 import org.candour.http.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
@@ -98,11 +99,9 @@ public class AuditController extends AbstractPageController {
 
   private FormFlow questionsFlow(AuditView view) {
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "audit/questions.vm",
-                    layout(view, "Audit questions"),
-                    AuditQuestionsPage.of(view, otherAudits(view))))
+            "audit/questions.vm",
+            layout(view, "Audit questions"),
+            form -> AuditQuestionsPage.of(view, otherAudits(view)))
         .editing(AuditQuestionsPage.withStored(view, FormData.empty()))
         .controls(AuditQuestionsPage.controls(view));
   }
@@ -154,11 +153,9 @@ public class AuditController extends AbstractPageController {
   private FormFlow subjectFlow(AuditView view, String subject) {
     require(view.audit().rules().hasSubjects());
     return FormFlow.of(
-            form ->
-                new FormPage(
-                    "audit/subject.vm",
-                    layout(view, "Subject of the audit"),
-                    AuditSubjectPage.of(view, subject, form)))
+            "audit/subject.vm",
+            layout(view, "Subject of the audit"),
+            form -> AuditSubjectPage.of(view, subject, form))
         .editing(
             view.audit().topic(subject).map(AuditSubjectPage::prefill).orElseGet(FormData::empty))
         .controls(AuditSubjectPage.CONTROLS);
@@ -252,6 +249,7 @@ public class AuditController extends AbstractPageController {
   }
 
   private Page layout(AuditView view, String title) {
-    return AuditLayout.of(view, title, homeService);
+    return CaseHeader.forSoleRequest(
+        CaseHeader.subpage(view.caseView(), title), view.caseView(), homeService);
   }
 }

@@ -26,7 +26,6 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.cases.DependentSteps;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.DateWarnings;
@@ -190,8 +189,7 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   private List<Pick> picks() {
     List<Pick> picks = new ArrayList<>();
 
-    fields()
-        .forEach(f -> picks.add(pick(f.id(), f.label() + ": " + AnswerLine.format(f, answer(f)))));
+    fields().forEach(f -> picks.add(pick(f.id(), f.label() + ": " + f.displayText(answer(f)))));
     if (entry.mayChangeTime()) {
       picks.add(pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().when()));
     }
@@ -217,14 +215,12 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
 
   private String before() {
     return field()
-        .map(f -> AnswerLine.format(f, answer(f)))
+        .map(f -> f.displayText(answer(f)))
         .orElse(correctsEventTime() ? entry.corrected().when() : "");
   }
 
   private String after() {
-    return value()
-        .map(v -> field().map(f -> AnswerLine.format(f, v)).orElse(v.displayText()))
-        .orElse("");
+    return value().map(v -> field().map(f -> f.displayText(v)).orElse(v.displayText())).orElse("");
   }
 
   private Optional<Value> value() {
@@ -302,5 +298,41 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
   CaseCommand command() {
     return new CorrectionCommand.Correct(
         originalEntry().sequence(), selectedField(), value().orElseThrow());
+  }
+
+  /**
+   * View model of the three stages of a correction.
+   *
+   * @param picks what can be corrected
+   * @param questions the question to answer again; empty when correcting the time or withdrawing
+   * @param queriedDates the dates that the user is asked to confirm
+   */
+  public record CorrectionPage(
+      String caseTitle,
+      String action,
+      String back,
+      Entry entry,
+      List<Question.Pick> picks,
+      Change change,
+      List<Question> questions,
+      String queriedDates) {
+
+    /**
+     * The entry to correct.
+     *
+     * @param caption its number and when it happened
+     * @param referral whether it added a public referral to the case
+     * @param dependents the completed steps that relied on it
+     */
+    public record Entry(
+        String title,
+        String caption,
+        boolean withdrawable,
+        boolean referral,
+        List<String> dependents) {}
+
+    /** What the correction changes. Its texts are empty until they are chosen or entered. */
+    public record Change(
+        String label, String before, String after, boolean correctsTime, boolean withdraws) {}
   }
 }

@@ -202,10 +202,7 @@ public record LimitedCasePage(
   private static Person person(FamilyMember member, CaseView view) {
     return new Person(
         member.displayName(),
-        member
-            .born()
-            .map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText())
-            .orElse(""),
+        FamilyMemberView.birth(member),
         view.family().relationshipOf(member)
             + death(member)
             + member.otherNames().map(names -> ". Also known as " + names).orElse("")
@@ -329,8 +326,6 @@ public record LimitedCasePage(
   }
 
   private static Link reportLink(CaseView view, ReviewStatus review, ReviewDocument report) {
-    return Link.to(
-        report.name(),
-        DocumentUrls.page(view.caller(), view.reference(), review.review(), report.id()));
+    return Link.to(report.name(), DocumentUrls.page(view, review.review(), report.id()));
   }
 }

@@ -10,7 +10,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.command.ReturnChangeCommand;
@@ -23,6 +22,7 @@ import org.candour.engine.text.FrameworkNames;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.cases.access.AgencyCard;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.Control;
@@ -99,54 +99,38 @@ public class ReturnChangeController extends AbstractReturnController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response change(FormData data) {
     CaseView view = open();
-    boolean mailServer = tab.sendsEmail(view.caller());
     FormFlow flow = flow(view);
     return flow.ifValid(
-        data,
-        () ->
-            switch (CHANGE.get(data)) {
-              case CONTACT ->
-                  submitForUnit(
-                      view,
-                      flow,
-                      data,
-                      () ->
-                          new ReturnChangeCommand.ChangeReturnContact(
-                              review,
-                              step,
-                              agency,
-                              data.person(PERSON.name()),
-                              newContact(data).read(),
-                              mailServer),
-                      FlashMessage.REQUEST_REPEATED);
-              case DATE ->
-                  submitForUnit(
-                      view,
-                      flow,
-                      data,
-                      () ->
-                          new ReturnChangeCommand.ChangeReturnDueDate(
-                              review, step, agency, UNTIL.get(data), WHY.get(data)),
-                      FlashMessage.RETURN_DUE_DATE);
-              case NIL ->
-                  submitForUnit(
-                      view,
-                      flow,
-                      data,
-                      () ->
-                          new ReturnChangeCommand.RecordNilReturn(
-                              review, step, agency, ANSWER.get(data), GIVEN_BY.get(data)),
-                      FlashMessage.NIL_RETURN_RECORDED);
-              default ->
-                  submitForUnit(
-                      view,
-                      flow,
-                      data,
-                      () ->
-                          new ReturnChangeCommand.CloseReturn(
-                              review, step, agency, REASON.get(data)),
-                      FlashMessage.RETURN_CLOSED);
-            });
+        data, () -> submitForUnit(view, flow, data, () -> command(view, data), message(data)));
+  }
+
+  private ReturnChangeCommand command(CaseView view, FormData data) {
+    return switch (CHANGE.get(data)) {
+      case CONTACT ->
+          new ReturnChangeCommand.ChangeReturnContact(
+              review,
+              step,
+              agency,
+              data.person(PERSON.name()),
+              newContact(data).read(),
+              tab.sendsEmail(view.caller()));
+      case DATE ->
+          new ReturnChangeCommand.ChangeReturnDueDate(
+              review, step, agency, UNTIL.get(data), WHY.get(data));
+      case NIL ->
+          new ReturnChangeCommand.RecordNilReturn(
+              review, step, agency, ANSWER.get(data), GIVEN_BY.get(data));
+      default -> new ReturnChangeCommand.CloseReturn(review, step, agency, REASON.get(data));
+    };
+  }
+
+  private static FlashMessage message(FormData data) {
+    return switch (CHANGE.get(data)) {
+      case CONTACT -> FlashMessage.REQUEST_REPEATED;
+      case DATE -> FlashMessage.RETURN_DUE_DATE;
+      case NIL -> FlashMessage.NIL_RETURN_RECORDED;
+      default -> FlashMessage.RETURN_CLOSED;
+    };
   }
 
   private CaseView open() {
@@ -175,12 +159,7 @@ public class ReturnChangeController extends AbstractReturnController {
     List<Option> people =
         accessService.contacts(user(), reference).stream()
             .filter(found -> found.agency().equals(agency))
-            .flatMap(
-                found ->
-                    Stream.concat(
-                        found.named().stream()
-                            .filter(person -> !person.contact() && !person.left()),
-                        found.others().stream()))
+            .flatMap(found -> AgencyCard.candidates(found).stream())
             .filter(person -> view.names().containsKey(person.person()))
             .map(person -> new Option(person.person(), person.name() + ", " + person.capacity()))
             .toList();

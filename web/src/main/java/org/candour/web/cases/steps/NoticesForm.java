@@ -67,11 +67,7 @@ record NoticesForm(
   }
 
   private NoticesPage.Notice describe(NoticeView notice) {
-    Step step =
-        view.assessment()
-            .review(notice.review())
-            .flatMap(review -> review.type().step(notice.step()))
-            .orElseThrow();
+    Step step = view.assessment().stepDefinition(notice.review(), notice.step()).orElseThrow();
     List<String> hint = new ArrayList<>(step.labels().guidance());
     List<String> manual = new ArrayList<>(notice.manualRecipients());
     if (canEmail(notice)) {
@@ -119,5 +115,15 @@ record NoticesForm(
 
   private static String field(NoticeView notice) {
     return "notice-" + notice.step();
+  }
+
+  /** View model of the page on which the notices of one decision are sent together. */
+  public record NoticesPage(String caseTitle, String action, String back, List<Notice> notices) {
+    /**
+     * One notice, with the ways to deal with it.
+     *
+     * @param page its task's name, linked to the page of its own step
+     */
+    public record Notice(String field, Link page, String hint, List<Option> options) {}
   }
 }

@@ -111,18 +111,11 @@ public class OperatorController extends AbstractPageController {
   }
 
   private TenantSummary tenant(String id) {
+    PartnershipId wanted = found(PartnershipId.parse(id));
     return adminService().all().stream()
-        .filter(tenantSummary -> tenantSummary.id().equals(id(id)))
+        .filter(tenantSummary -> tenantSummary.id().equals(wanted))
         .findFirst()
         .orElseThrow(NotFoundException::new);
-  }
-
-  private static PartnershipId id(String id) {
-    try {
-      return new PartnershipId(id);
-    } catch (IllegalArgumentException malformed) {
-      throw new NotFoundException(malformed);
-    }
   }
 
   private TenantAdminService adminService() {
@@ -132,4 +125,7 @@ public class OperatorController extends AbstractPageController {
   private static Page subpage(String title) {
     return Page.plain(title).withBreadcrumbs(Link.to(TITLE, ADDRESS));
   }
+
+  /** View model of the confirmation for closing or reopening a partnership. */
+  public record ClosePartnershipPage(String id, String name, boolean closed) {}
 }

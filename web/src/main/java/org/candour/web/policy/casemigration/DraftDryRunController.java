@@ -2,12 +2,9 @@ package org.candour.web.policy.casemigration;
 
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
-import java.net.URI;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftService;
@@ -70,8 +67,8 @@ public class DraftDryRunController extends AbstractPageController {
     DraftView draft = draft(caller);
     if (sent.is("do", "stop-trying")) {
       dryRunService.stop(caller.user(), name(draft));
-    } else if (dryRunService.begin(caller.user(), name(draft), text(draft)).isEmpty()) {
-      throw new NotFoundException();
+    } else {
+      require(dryRunService.begin(caller.user(), name(draft), text(draft)).isPresent());
     }
     return PageResponses.redirectTo(draftUrl() + "/trial");
   }
@@ -88,8 +85,7 @@ public class DraftDryRunController extends AbstractPageController {
     require(caller.canReadDrafts());
     return draftService
         .open(caller.user())
-        .orElseThrow(
-            () -> new RedirectionException(Response.Status.SEE_OTHER, URI.create(draftUrl())));
+        .orElseThrow(() -> PageResponses.redirection(draftUrl()));
   }
 
   private static String name(DraftView draft) {

@@ -23,8 +23,7 @@ public record DocumentCard(
             .toList();
     return new DocumentCard(
         document.document().name(),
-        DocumentUrls.page(
-            view.caller(), view.reference(), document.review(), document.document().id()),
+        DocumentUrls.page(view, document.review(), document.document().id()),
         awaited(view, document),
         (current.isEmpty() ? document.latest().stream() : current.stream())
             .map(version -> VersionLine.of(view, version))
@@ -52,8 +51,7 @@ public record DocumentCard(
     Step step = document.document().step();
     boolean doneOutside =
         view.assessment()
-            .review(document.review())
-            .flatMap(review -> review.step(step.id()))
+            .step(document.review(), step.id())
             .filter(StepStatus::doneOutside)
             .isPresent();
     return doneOutside ? "a copy of what was done outside Candour" : step.owner().displayText();

@@ -7,7 +7,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
@@ -24,6 +23,7 @@ import org.candour.domain.journal.CommentEvent;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReviewUrls;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -149,9 +149,8 @@ public class DocumentController extends AbstractTaskController {
   private FormPage documentPage(DocumentsView documents, FormView form) {
     CaseView view = documents.caseView();
     if (!view.toDeclare().isEmpty()) {
-      throw new RedirectionException(
-          PageResponses.redirectTo(
-              DeclarationLinks.url(view.caller(), reference, url(view.caller()))));
+      throw PageResponses.redirection(
+          DeclarationLinks.url(view.caller(), reference, url(view.caller())));
     }
     DocumentView shown = found(documents.find(review, document));
     List<String> missing = documentService.missingSections(documents, shown).orElse(List.of());
@@ -160,7 +159,7 @@ public class DocumentController extends AbstractTaskController {
   }
 
   private String url(Caller caller) {
-    return DocumentUrls.page(caller, reference, review, document);
+    return ReviewUrls.document(CaseHeader.url(caller, reference), review, document);
   }
 
   private DocumentsView open() {
