@@ -28,7 +28,6 @@ import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.journal.DelayKind;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSnapshot;
-import org.candour.engine.progress.ReviewTimeliness;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.Task.Kind;
@@ -64,7 +63,6 @@ class ProgressRepositoryTest {
         Optional.of(
             new ClockSnapshot(
                 "Report due", DAY, NOW, StatutoryClock.Unit.WORKING_DAY, 15, false, true)),
-        Optional.of(new ReviewTimeliness(DAY, true)),
         "Phase",
         Optional.of(DAY),
         true,

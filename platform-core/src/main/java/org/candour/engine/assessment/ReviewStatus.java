@@ -180,6 +180,12 @@ public record ReviewStatus(
   }
 
   ReviewStatus withheld() {
+    return blank(review, type, version, opened, agency);
+  }
+
+  /** Returns a review with no steps, in which nothing has happened. */
+  public static ReviewStatus blank(
+      String review, ReviewType type, int version, EventTime opened, String agency) {
     return new ReviewStatus(
         review,
         type,

@@ -489,9 +489,7 @@ public record StepStatus(
   public List<Owner> extensionGrantors(StepDeadline deadline) {
     return step.limits().stream()
         .filter(limit -> limit.rule().id().equals(deadline.rule().id()))
-        .flatMap(limit -> limit.extension().stream())
-        .flatMap(TimeLimit.Extension::chain)
-        .flatMap(extension -> extension.by().stream())
+        .flatMap(TimeLimit::grantors)
         .toList();
   }
 }

@@ -311,7 +311,8 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     namedRole(review, step)
         .ifPresent(by -> all.add(new Involvement(by, why, role, review, framework)));
     if (!status.isDone()) {
-      for (Owner by : expandTags(extensionGrantors(step), framework)) {
+      List<Owner> grantors = step.limits().stream().flatMap(TimeLimit::grantors).toList();
+      for (Owner by : expandTags(grantors, framework)) {
         all.add(
             new Involvement(
                 by, "more time for " + why, InvolvementKind.MORE_TIME, review, framework));
@@ -357,16 +358,6 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
             owner ->
                 owner instanceof Owner.OfAgency agency
                     && employer.equals(Optional.of(agency.agency())));
-  }
-
-  private static List<Owner> extensionGrantors(Step step) {
-    List<Owner> grantors = new ArrayList<>();
-    for (TimeLimit limit : step.limits()) {
-      limit
-          .extension()
-          .ifPresent(first -> first.chain().forEach(extension -> grantors.addAll(extension.by())));
-    }
-    return grantors;
   }
 
   /**

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.AtInstant;
@@ -17,24 +16,7 @@ public final class ProgressOptions {
 
   /** Returns the names of the stages that can be current, in order. */
   public static List<String> stages(ReviewType type) {
-    ReviewStatus blank =
-        new ReviewStatus(
-            "",
-            type,
-            0,
-            new AtInstant(Instant.EPOCH),
-            "",
-            List.of(),
-            List.of(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            List.of(),
-            Map.of(),
-            Set.of(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty());
+    ReviewStatus blank = ReviewStatus.blank("", type, 0, new AtInstant(Instant.EPOCH), "");
     return new StageCalculator(blank, Optional.empty())
         .stages().stream().skip(1).map(ReviewStage::name).toList(); // the referral is never current
   }

@@ -16,7 +16,6 @@ import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.DueRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.tasks.CaseTasks;
-import org.candour.persistence.jpa.OptionalKeyColumns;
 import org.candour.persistence.jpa.SqlTimestamps;
 
 /**
@@ -218,7 +217,7 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
 
   static DueRow dueRow(ResultSet row) throws SQLException {
     return new DueRow(
-        OptionalKeyColumns.review(row.getString("review")),
+        Optional.of(row.getString("review")).filter(review -> !review.isEmpty()),
         row.getString("rule"),
         row.getString("step"),
         row.getString("owes"),

@@ -18,7 +18,6 @@ import org.candour.domain.journal.DelayKind;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSnapshot;
-import org.candour.engine.progress.ReviewTimeliness;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
@@ -46,8 +45,6 @@ final class ProgressColumns {
           "clock_length",
           "clock_target",
           "clock_counts_closures",
-          "concluded_on",
-          "concluded_on_time",
           "phase_name",
           "national_due",
           "returns_outside",
@@ -81,8 +78,6 @@ final class ProgressColumns {
         clock.map(ClockSnapshot::length).orElse(null),
         clock.map(ClockSnapshot::target).orElse(null),
         clock.map(ClockSnapshot::countsClosures).orElse(null),
-        row.timeliness().map(ReviewTimeliness::concluded).orElse(null),
-        row.timeliness().map(ReviewTimeliness::onTime).orElse(null),
         row.phaseName(),
         row.nationalDue().orElse(null),
         row.returnsOutside(),
@@ -101,7 +96,6 @@ final class ProgressColumns {
   }
 
   private static ReviewProgressRow review(ResultSet row) throws SQLException {
-    LocalDate concluded = row.getObject("concluded_on", LocalDate.class);
     return new ReviewProgressRow(
         row.getString("review"),
         row.getString("review_type"),
@@ -113,9 +107,6 @@ final class ProgressColumns {
         row.getInt("returns_requested"),
         row.getInt("returns_received"),
         clock(row),
-        concluded == null
-            ? Optional.empty()
-            : Optional.of(new ReviewTimeliness(concluded, row.getBoolean("concluded_on_time"))),
         row.getString("phase_name"),
         Optional.ofNullable(row.getObject("national_due", LocalDate.class)),
         row.getBoolean("returns_outside"),

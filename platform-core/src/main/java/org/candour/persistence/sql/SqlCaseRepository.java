@@ -120,14 +120,6 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
-  public List<CaseRow> withoutProjectedSubject(PartnershipId partnership, int maximum) {
-    return sql.query(
-        "select * from review_case where partnership = ? and about is null order by id limit ?",
-        SqlCaseRepository::row,
-        List.of(partnership, maximum));
-  }
-
-  @Override
   public void updateSubject(PartnershipId partnership, String id, CaseSubject subject) {
     sql.update(
         "update review_case set about = ? where partnership = ? and id = ?",

@@ -58,7 +58,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   public List<CaseRow> outdated(PartnershipId partnership, String afterId, int maximum) {
     return sql.query(
         "select c.* from review_case c where c.partnership = ? and c.id > ?"
-            + " and (not (c.tasks_tag <=> c.tag) or (c.kind <> ? and not c.matter"
+            + " and (c.about is null or not (c.tasks_tag <=> c.tag) or (c.kind <> ? and not c.matter"
             + " and (select 1 from review_progress r where r.partnership = c.partnership and r.subject = c.id"
             + " and r.case_tag = c.tag and r.case_calendar = c.reckoned_by limit 1) is null)) order by c.id limit ?",
         SqlCaseRepository::row,

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
+import org.candour.application.common.projection.ProgressProjector;
 import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.tasks.Task;
@@ -31,9 +32,6 @@ final class TaskColumns {
           "queued",
           "followers");
 
-  /** The width of the text columns, in characters. */
-  private static final int MAX_TEXT = 200;
-
   private TaskColumns() {}
 
   static List<@Nullable Object> values(PartnershipId partnership, String caseId, Task task) {
@@ -45,8 +43,8 @@ final class TaskColumns {
         task.owner().code(),
         broadKind(task.kind()),
         Sql.code(task.kind()),
-        fit(task.owner().name()),
-        fit(task.name()),
+        ProgressProjector.fit(task.owner().name()),
+        ProgressProjector.fit(task.name()),
         task.timing().since(),
         task.timing().from().map(SqlTimestamps::forStorage).orElse(null),
         task.dueBefore().map(SqlTimestamps::forStorage).orElse(null),
@@ -55,12 +53,6 @@ final class TaskColumns {
         task.rank().position(),
         task.rank().queued(),
         task.rank().followers());
-  }
-
-  private static String fit(String text) {
-    return text.codePointCount(0, text.length()) <= MAX_TEXT
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT - 1)) + "…";
   }
 
   /** An earlier release can read only these four values. */

@@ -17,7 +17,6 @@ import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
-import org.candour.engine.progress.ReviewTimeliness;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.tasks.Task;
 
@@ -59,7 +58,6 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         returns.map(step -> step.agencies().size()).orElse(0),
         returns.map(step -> step.byAgency().size()).orElse(0),
         clock.map(ProgressProjector::fit),
-        ReviewTimeliness.of(review),
         fit(progress.phase().orElse("")),
         NationalDeadline.of(review, assessment, progress.clock()).map(NationalDeadline::due),
         review.steps().stream()
@@ -124,7 +122,8 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         clock.countsClosures());
   }
 
-  private static String fit(String text) {
+  /** Shortens a text to the width of a projection's column. */
+  public static String fit(String text) {
     return text.codePointCount(0, text.length()) <= MAX_TEXT
         ? text
         : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT - 1)) + "…";

@@ -51,9 +51,6 @@ public interface CaseRepository {
   List<CaseRow> withOutdatedCalendar(
       PartnershipId partnership, String calendar, String id, int maximum);
 
-  /** Returns the cases whose subject has not been projected yet, oldest first. */
-  List<CaseRow> withoutProjectedSubject(PartnershipId partnership, int maximum);
-
   /** Stores whether a case is on hold, and whether it is erased as of its last update. */
   void updateRetention(PartnershipId partnership, String id, boolean held, boolean erased);
 

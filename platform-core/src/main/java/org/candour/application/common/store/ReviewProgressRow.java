@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import java.util.Optional;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSnapshot;
-import org.candour.engine.progress.ReviewTimeliness;
 
 /**
  * The projected progress of one review. All its text comes from the framework.
@@ -29,7 +28,6 @@ public record ReviewProgressRow(
     int returnsRequested,
     int returnsReceived,
     Optional<ClockSnapshot> clock,
-    Optional<ReviewTimeliness> timeliness,
     String phaseName,
     Optional<LocalDate> nationalDue,
     boolean returnsOutside,

@@ -5,6 +5,8 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.candour.application.cases.LearningProjector;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.projection.DerivedCase;
@@ -26,9 +28,7 @@ import org.candour.application.work.search.Batches;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
-import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.tasks.CaseTasks;
 
 /**
  * Backfills case projections from the journals, in small batches of one transaction each. Startup
@@ -46,7 +46,7 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
           store.inTransactionWithRetry(
               tx -> {
                 List<String> missing = tx.parties().casesWithoutParties(partnership, BATCH_SIZE);
-                rebuild(partnership, missing, tx);
+                rebuildAccess(partnership, missing, tx);
                 return missing;
               });
       if (cases.isEmpty() || cases.equals(before)) {
@@ -57,77 +57,43 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
     }
   }
 
-  /** Fills in the subject of cases stored without one, and returns the number of cases. */
-  public int backfillSubjects(PartnershipId partnership) {
-    int done = 0;
-    for (; ; ) {
-      int named =
-          store.inTransactionWithRetry(
-              tx -> {
-                List<CaseRow> rows = tx.cases().withoutProjectedSubject(partnership, BATCH_SIZE);
-                if (rows.isEmpty()) {
-                  return 0;
-                }
-                Instant now = Clocks.now(clock, partnership, tx);
-                PartnershipData data = new PartnershipData(partnership, tx, cache, now);
-                for (CaseRow row : rows) {
-                  tx.cases()
-                      .updateSubject(
-                          partnership,
-                          row.id(),
-                          CaseSubject.of(data.cases().load(row, now).assessment().facts()));
-                }
-                return rows.size();
-              });
-      if (named == 0) {
-        return done;
-      }
-      done += named;
+  private void rebuildAccess(PartnershipId partnership, List<String> cases, Store.Tx tx) {
+    if (cases.isEmpty()) {
+      return;
+    }
+    Instant now = Clocks.now(clock, partnership, tx);
+    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
+    for (String id : cases) {
+      LoadedCase file = data.cases().load(id, now);
+      tx.parties().replace(partnership, id, JournalWriter.project(file.derived()).access());
     }
   }
 
   /**
-   * Projects the progress and recommendations of cases that an earlier release opened or changed,
-   * and returns the number of cases.
+   * Projects the subject, progress and recommendations of cases that an earlier release opened or
+   * changed, and returns the number of cases.
    */
   public int backfillProgress(PartnershipId partnership) {
-    int done = 0;
-    String last = "";
-    for (; ; ) {
-      String after = last;
-      List<CaseRow> batch =
-          store.inTransactionWithRetry(tx -> projectProgress(partnership, after, tx));
-      if (batch.isEmpty()) {
-        return done;
-      }
-      done += batch.size();
-      last = batch.get(batch.size() - 1).id();
-    }
+    return inBatches((after, tx) -> projectProgress(partnership, after, tx));
   }
 
   private List<CaseRow> projectProgress(PartnershipId partnership, String after, Store.Tx tx) {
-    List<CaseRow> rows =
-        tx.repository(ProgressRepository.class).outdated(partnership, after, BATCH_SIZE);
-    if (rows.isEmpty()) {
-      return rows;
-    }
-    Instant now = Clocks.now(clock, partnership, tx);
-    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
-    List<StoredCase> cases = data.cases().inBatches(rows);
-    for (int i = 0; i < rows.size(); i++) {
-      if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
-        Assessment assessment = Engine.assess(cases.get(i).caseFile(), now, now);
-        CaseProgress progress = new DerivedCase(cases.get(i).caseFile(), assessment).progress();
-        tx.repository(ProgressRepository.class)
-            .replaceReviews(partnership, rows.get(i), progress.reviews());
-        tx.repository(TaskRepository.class)
-            .replace(partnership, rows.get(i).id(), progress.tasks());
-        tx.repository(TaskRepository.class).markCurrent(partnership, rows.get(i).id());
-        LearningProjector.backfill(
-            tx, partnership, rows.get(i).id(), cases.get(i).caseFile().journal(), assessment);
-      }
-    }
-    return rows;
+    ProgressRepository reviews = tx.repository(ProgressRepository.class);
+    TaskRepository tasks = tx.repository(TaskRepository.class);
+    return project(
+        partnership,
+        reviews.outdated(partnership, after, BATCH_SIZE),
+        tx,
+        (row, derived) -> {
+          CaseProgress progress = derived.progress();
+          tx.cases()
+              .updateSubject(partnership, row.id(), CaseSubject.of(derived.assessment().facts()));
+          reviews.replaceReviews(partnership, row, progress.reviews());
+          tasks.replace(partnership, row.id(), progress.tasks());
+          tasks.markCurrent(partnership, row.id());
+          LearningProjector.backfill(
+              tx, partnership, row.id(), derived.caseFile().journal(), derived.assessment());
+        });
   }
 
   /**
@@ -144,21 +110,12 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
   }
 
   private List<CaseRow> refreshTasks(PartnershipId partnership, List<String> ids, Store.Tx tx) {
-    Instant now = Clocks.now(clock, partnership, tx);
     TaskRepository tasks = tx.repository(TaskRepository.class);
-    List<CaseRow> rows = tx.cases().byIds(partnership, ids);
-    List<StoredCase> cases =
-        new PartnershipData(partnership, tx, cache, now).cases().inBatches(rows);
-    for (int i = 0; i < rows.size(); i++) {
-      CaseFile caseFile = cases.get(i).caseFile();
-      if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
-        tasks.replace(
-            partnership,
-            rows.get(i).id(),
-            new CaseTasks(caseFile, Engine.assess(caseFile, now, now)).all());
-      }
-    }
-    return rows;
+    return project(
+        partnership,
+        tx.cases().byIds(partnership, ids),
+        tx,
+        (row, derived) -> tasks.replace(partnership, row.id(), derived.tasks()));
   }
 
   /** Rebuilds outdated summaries, so that the first chart after an upgrade does not have to. */
@@ -181,16 +138,7 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
    * Projects again the cases that an earlier release wrote last, and those that time has changed.
    */
   public void backfillListings(PartnershipId partnership) {
-    String last = "";
-    for (; ; ) {
-      String after = last;
-      List<CaseRow> batch =
-          store.inTransactionWithRetry(tx -> projectListings(partnership, after, tx));
-      if (batch.size() < BATCH_SIZE) {
-        return;
-      }
-      last = batch.get(batch.size() - 1).id();
-    }
+    inBatches((after, tx) -> projectListings(partnership, after, tx));
   }
 
   private List<CaseRow> projectListings(PartnershipId partnership, String after, Store.Tx tx) {
@@ -205,15 +153,39 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
     return rows;
   }
 
-  void rebuild(PartnershipId partnership, List<String> cases, Store.Tx tx) {
-    if (cases.isEmpty()) {
-      return;
+  /** Runs the work on the cases after an id until none is left, and returns the number of cases. */
+  private int inBatches(BiFunction<String, Store.Tx, List<CaseRow>> work) {
+    int done = 0;
+    String last = "";
+    for (; ; ) {
+      String after = last;
+      List<CaseRow> batch = store.inTransactionWithRetry(tx -> work.apply(after, tx));
+      done += batch.size();
+      if (batch.size() < BATCH_SIZE) {
+        return done;
+      }
+      last = batch.get(batch.size() - 1).id();
+    }
+  }
+
+  /** Locks and assesses each case for the writer, and returns the rows. */
+  private List<CaseRow> project(
+      PartnershipId partnership,
+      List<CaseRow> rows,
+      Store.Tx tx,
+      BiConsumer<CaseRow, DerivedCase> writer) {
+    if (rows.isEmpty()) {
+      return rows;
     }
     Instant now = Clocks.now(clock, partnership, tx);
-    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
-    for (String id : cases) {
-      LoadedCase file = data.cases().load(id, now);
-      tx.parties().replace(partnership, id, JournalWriter.project(file.derived()).access());
+    List<StoredCase> cases =
+        new PartnershipData(partnership, tx, cache, now).cases().inBatches(rows);
+    for (int i = 0; i < rows.size(); i++) {
+      CaseFile caseFile = cases.get(i).caseFile();
+      if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
+        writer.accept(rows.get(i), new DerivedCase(caseFile, Engine.assess(caseFile, now, now)));
+      }
     }
+    return rows;
   }
 }

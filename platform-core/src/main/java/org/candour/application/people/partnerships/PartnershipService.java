@@ -62,11 +62,7 @@ public record PartnershipService(QueryRunner queries) {
    * and returns the number of projections built.
    */
   public int backfillCaseProjections(PartnershipId partnership) {
-    CaseAccessBackfill backfill =
-        new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock());
-    return backfill.backfillAccess(partnership)
-        + backfill.backfillSubjects(partnership)
-        + backfill.backfillProgress(partnership);
+    return backfill().backfillAccess(partnership) + backfill().backfillProgress(partnership);
   }
 
   /** Records the protections that stored cases lack, and returns how many cases it read. */
@@ -78,8 +74,7 @@ public record PartnershipService(QueryRunner queries) {
 
   /** Brings task lists into line with the people who have joined or left. */
   public void refreshTasks(PartnershipId partnership) {
-    new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock())
-        .refreshTasks(partnership);
+    backfill().refreshTasks(partnership);
   }
 
   /**
@@ -87,9 +82,12 @@ public record PartnershipService(QueryRunner queries) {
    * count.
    */
   public void backfillSummaries(PartnershipId partnership) {
-    CaseAccessBackfill backfill =
-        new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock());
-    backfill.backfillListings(partnership);
-    backfill.backfillSummaries(partnership);
+    backfill().backfillListings(partnership);
+    backfill().backfillSummaries(partnership);
+  }
+
+  private CaseAccessBackfill backfill() {
+    return new CaseAccessBackfill(
+        queries.store().withLongTimeout(), queries.cache(), queries.clock());
   }
 }

@@ -252,7 +252,6 @@ class HomeServiceTest {
             0,
             0,
             Optional.empty(),
-            Optional.empty(),
             "",
             Optional.empty(),
             false,

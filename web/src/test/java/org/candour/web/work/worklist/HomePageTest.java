@@ -153,7 +153,6 @@ class HomePageTest {
             5,
             3,
             Optional.of(clock),
-            Optional.empty(),
             "",
             Optional.of(LocalDate.of(2027, 1, 21)).filter(day -> daysLeft == 1),
             false,

@@ -22,8 +22,8 @@ public interface ProgressRepository {
   void replaceReviews(PartnershipId partnership, CaseRow inCase, List<ReviewProgressRow> reviews);
 
   /**
-   * Returns up to {@code maximum} cases after this id whose reviews or tasks are missing or out of
-   * date.
+   * Returns up to {@code maximum} cases after this id whose subject, reviews or tasks are missing
+   * or out of date.
    */
   List<CaseRow> outdated(PartnershipId partnership, String afterId, int maximum);
 
