@@ -9,7 +9,9 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.annotation.WebFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.ws.rs.core.HttpHeaders;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.Principal;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.candour.api.common.json.JsonSerialisation;
+import org.candour.api.common.problem.Problem;
+import org.candour.api.common.problem.ProblemType;
+import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.web.common.error.ProblemPage;
+import org.candour.web.common.filter.SecurityHeadersFilter;
 import org.candour.web.common.rendering.TemplateRenderer;
 
 /**
@@ -42,7 +50,7 @@ public class DemoSeedingFilter implements Filter {
           Optional.ofNullable(http.getUserPrincipal()).map(Principal::getName);
       try {
         if (!queue.awaitUnlessStalled(needed(http.getMethod(), path, person))) {
-          new DemoNotReadyResponse(templates).send(path, http, (HttpServletResponse) response);
+          sendNotReady(path, http, (HttpServletResponse) response);
           return;
         }
       } catch (InterruptedException e) {
@@ -72,5 +80,26 @@ public class DemoSeedingFilter implements Filter {
             DemoUser.everyone().filter(user -> person.equals(Optional.of(user.person().value()))));
     List<String> segments = List.of(path.split("/"));
     return partnership -> own.contains(partnership) || segments.contains(partnership.value());
+  }
+
+  /** Sends a 503: problem details for a path of the REST API, and otherwise a page. */
+  private void sendNotReady(String path, HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+    response.setIntHeader(HttpHeaders.RETRY_AFTER, DatabaseUnavailableException.SECONDS);
+    new SecurityHeadersFilter().setHeaders(request, response);
+    response.setHeader("Connection", "close"); // the request's body is left unread
+    if (path.startsWith("/api/")) {
+      Problem problem =
+          Problem.of(
+              ProblemType.AWAY,
+              "The demo is getting ready. Nothing was recorded. Send the request again in a few seconds.");
+      response.setContentType(Problem.MEDIA_TYPE);
+      response.getOutputStream().write(JsonSerialisation.MAPPER.writeValueAsBytes(problem));
+    } else {
+      String page = ProblemPage.demoNotReady().render(templates);
+      response.setContentType("text/html;charset=UTF-8");
+      response.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));
+    }
   }
 }

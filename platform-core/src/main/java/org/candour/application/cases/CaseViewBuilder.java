@@ -1,10 +1,12 @@
 package org.candour.application.cases;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.referral.UnacceptedReferral;
@@ -14,6 +16,7 @@ import org.candour.application.common.store.CaseMeetingRow;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
@@ -30,6 +33,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.AccessManagementRights;
+import org.candour.engine.retention.RetentionStatus;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.validation.Authority;
@@ -86,7 +90,7 @@ public record CaseViewBuilder(RequestContext request) {
         framework(assessment),
         request.data().history(),
         assessment,
-        new VisibleLinks(request).addTo(visible, caseFile.journal()),
+        withVisibleLinks(visible, caseFile.journal()),
         visible.toDeclare().isEmpty()
             ? links(id, caseFile.journal()).stream().filter(link -> isSeen(link, visible)).toList()
             : List.of(),
@@ -242,5 +246,35 @@ public record CaseViewBuilder(RequestContext request) {
             List.of(),
             List.of()),
         "");
+  }
+
+  /**
+   * Adds the entries about links that the caller may know of, as a full reader of both cases, until
+   * either is erased. The engine sees one case at a time, so it hides them from everyone.
+   */
+  private List<JournalEntry> withVisibleLinks(VisibleCase visible, List<JournalEntry> whole) {
+    List<JournalEntry> links =
+        whole.stream().filter(entry -> entry.event() instanceof CaseLinkEvent).toList();
+    if (links.isEmpty()
+        || !visible.toDeclare().isEmpty()
+        || visible.limited().contains(ReviewType.OF_CASE)
+        || RetentionStatus.ended(whole).isPresent()) {
+      return visible.journal();
+    }
+    return Stream.concat(
+            visible.journal().stream(),
+            links.stream()
+                .filter(entry -> readsLinked(((CaseLinkEvent) entry.event()).reference())))
+        .sorted(Comparator.comparingLong(JournalEntry::sequence))
+        .toList();
+  }
+
+  private boolean readsLinked(String reference) {
+    return request
+        .open(reference)
+        .filter(other -> other.undeclared().isEmpty())
+        .filter(other -> RetentionStatus.ended(other.journal().entries()).isEmpty())
+        .filter(other -> request.reads(other.row().id(), ReviewType.OF_CASE))
+        .isPresent();
   }
 }

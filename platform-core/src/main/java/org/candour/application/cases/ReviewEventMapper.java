@@ -9,16 +9,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.ReviewReplacement;
@@ -36,7 +40,7 @@ public record ReviewEventMapper(
       return List.of(new ReviewEvent.FactsRecorded(recordFacts.facts()));
     }
     if (command instanceof ReviewCommand.SetAside setAside) {
-      return List.of(new SetAsideEventMapper(context).of(setAside));
+      return List.of(caseSetAside(setAside));
     }
     if (command instanceof ReviewCommand.SetAsideReview setAside) {
       return setAside(setAside);
@@ -116,5 +120,36 @@ public record ReviewEventMapper(
                           Map.of(CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)))));
     }
     return events;
+  }
+
+  /**
+   * Builds the event that sets aside a case opened by mistake.
+   *
+   * <p>If it duplicates another case, the caller must have access to that one. The refusal does not
+   * reveal whether an inaccessible case exists.
+   */
+  private CaseSetAside caseSetAside(ReviewCommand.SetAside setAside) {
+    return new CaseSetAside(
+        setAside.instead().map(this::duplicatedReference),
+        Map.of("reason", new Value.Text(setAside.reason())));
+  }
+
+  /** Resolves the entered reference to its stored form. */
+  private String duplicatedReference(String typed) {
+    RequestContext.OpenedCase other =
+        context
+            .request()
+            .open(typed)
+            .orElseThrow(
+                RollbackException.refusal(
+                    Reason.integrity(
+                            "instead", "You do not have access to a case with that reference.")
+                        .withRemedy("Check the reference, or leave it blank.")));
+    if (other.assessment().mistake().isPresent()) {
+      throw RollbackException.refused(
+          Reason.integrity("instead", "That case was also opened by mistake.")
+              .withRemedy("Enter the reference of the correct case."));
+    }
+    return other.row().reference();
   }
 }

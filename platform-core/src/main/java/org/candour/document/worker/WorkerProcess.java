@@ -1,19 +1,33 @@
 package org.candour.document.worker;
 
 import java.io.DataOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 import org.apache.commons.io.input.BoundedInputStream;
 
 /** The service's end of one worker. It is used by one thread at a time. */
 final class WorkerProcess {
+  /** The exit status that {@code ExitOnOutOfMemoryError} gives. */
+  private static final int OUT_OF_MEMORY = 3;
+
+  /** What fonts and file names depend on. Any other variable may hold a secret. */
+  private static final List<String> ENVIRONMENT =
+      List.of("LANG", "LC_ALL", "LC_CTYPE", "HOME", "SystemRoot");
+
   private static final Logger LOG = Logger.getLogger(WorkerProcess.class.getName());
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
   private static final long MAX_ANSWER_BYTES = 128L << 20;
@@ -43,6 +57,7 @@ final class WorkerProcess {
   /** Thrown when the worker ended without an answer. */
   static final class EndedException extends Exception {
     private static final long serialVersionUID = 1L;
+
     final boolean outOfMemory;
 
     EndedException(boolean outOfMemory) {
@@ -56,7 +71,7 @@ final class WorkerProcess {
 
   static WorkerProcess start(long heapMegabytes) throws WorkerUnavailableException {
     try {
-      WorkerProcess worker = new WorkerProcess(WorkerCommand.withHeap(heapMegabytes).start());
+      WorkerProcess worker = new WorkerProcess(command(heapMegabytes).start());
       worker.endAfter(START_LIMIT);
       if (worker.process.getInputStream().read() != WorkerMain.READY || !worker.keep()) {
         throw new IOException("It exited with status " + worker.end());
@@ -110,7 +125,7 @@ final class WorkerProcess {
           Level.WARNING,
           "A worker gave no usable answer: {0}",
           timer.isDone() ? "it reached its time limit" : noAnswer.getClass().getName());
-      throw new EndedException(end() == WorkerCommand.OUT_OF_MEMORY);
+      throw new EndedException(end() == OUT_OF_MEMORY);
     }
   }
 
@@ -134,5 +149,45 @@ final class WorkerProcess {
       end();
       throw e;
     }
+  }
+
+  /**
+   * The command that starts a worker, with the service's Java and libraries but none of its
+   * settings.
+   */
+  private static ProcessBuilder command(long megabytes) {
+    String temporary = System.getProperty("java.io.tmpdir", ".");
+    ProcessBuilder command =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home", ""), "bin", "java").toString(),
+            "-Xmx" + megabytes + "m",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-XX:+UseSerialGC",
+            "-XX:NewRatio=7", // a large file must fit in the old generation
+            "-XX:TieredStopAtLevel=1",
+            "-XX:-UsePerfData",
+            // The output carries the answers, and a dump would put the file on disk.
+            "-Xlog:disable",
+            "-XX:+DisplayVMOutputToStderr",
+            "-XX:+SuppressFatalErrorMessage",
+            "-XX:-CreateCoredumpOnCrash",
+            "-Djava.awt.headless=true",
+            "-Djava.io.tmpdir=" + temporary,
+            "-Dpdfbox.fontcache=" + temporary,
+            "-cp",
+            classPath(),
+            WorkerMain.class.getName());
+    command.environment().keySet().retainAll(ENVIRONMENT);
+    return command.redirectError(
+        ProcessBuilder.Redirect.DISCARD); // parsers' messages quote the file
+  }
+
+  /** The application server and the launcher both load the application with a loader of its own. */
+  private static String classPath() {
+    return WorkerMain.class.getClassLoader() instanceof URLClassLoader application
+        ? Stream.of(application.getURLs())
+            .map(url -> FileUtils.toFile(url).getPath())
+            .collect(Collectors.joining(File.pathSeparator))
+        : System.getProperty("java.class.path", "");
   }
 }

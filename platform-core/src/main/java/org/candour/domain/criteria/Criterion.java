@@ -89,7 +89,7 @@ public sealed interface Criterion {
 
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      return CompoundCriterionFormatter.describe("all of these", of, vocabulary);
+      return describeCompound("all of these", of, vocabulary);
     }
   }
 
@@ -112,7 +112,7 @@ public sealed interface Criterion {
 
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      return CompoundCriterionFormatter.describe("any of these", of, vocabulary);
+      return describeCompound("any of these", of, vocabulary);
     }
   }
 
@@ -135,7 +135,7 @@ public sealed interface Criterion {
 
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      return CompoundCriterionFormatter.describe("none of these", of, vocabulary);
+      return describeCompound("none of these", of, vocabulary);
     }
   }
 
@@ -187,8 +187,7 @@ public sealed interface Criterion {
 
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      return CompoundCriterionFormatter.describe(
-          "at least " + atLeast + " of these", of, vocabulary);
+      return describeCompound("at least " + atLeast + " of these", of, vocabulary);
     }
   }
 
@@ -511,5 +510,18 @@ public sealed interface Criterion {
   /** Returns the distinct ids of the facts that it reads. */
   default Set<String> factsRead() {
     return factIds().collect(Collectors.toUnmodifiableSet());
+  }
+
+  /**
+   * Describes a compound criterion. A single sub-condition is not shown as a list, unless it is
+   * negated.
+   */
+  private static RuleDescription describeCompound(
+      String quantifier, List<Criterion> subConditions, Vocabulary vocabulary) {
+    List<RuleDescription> descriptions =
+        subConditions.stream().map(subCondition -> subCondition.describe(vocabulary)).toList();
+    return descriptions.size() == 1 && !quantifier.startsWith("none")
+        ? descriptions.get(0)
+        : new RuleDescription(quantifier + ":", descriptions);
   }
 }

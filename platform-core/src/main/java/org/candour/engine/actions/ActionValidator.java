@@ -15,6 +15,7 @@ import org.candour.domain.journal.ActionPlanEvent.ImpactCheckBooked;
 import org.candour.domain.journal.ActionPlanEvent.ImpactChecked;
 import org.candour.domain.journal.ActionPlanEvent.MeasureSet;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
+import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Response;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
@@ -50,6 +51,7 @@ public record ActionValidator(
     ValidationResult result) {
   private static final String REASON = "reason";
   private static final String NO_MEASURE = "Enter how the action’s success will be measured.";
+  private static final String REPLACEMENT = "supersededBy";
 
   public void validate(ActionPlanEvent event) {
     if (event instanceof ActionReported actionReported) {
@@ -87,7 +89,7 @@ public record ActionValidator(
     } else if (event instanceof ActionAnswered actionAnswered) {
       action(actionAnswered.action()).ifPresent(action -> validateResponse(actionAnswered, action));
     } else if (event instanceof RecommendationAnswered answered) {
-      new RecommendationValidator(now.plan(), result).validate(answered);
+      validateResponse(answered);
       if (answered.response() != RecommendationAnswered.Response.ACCEPTED) {
         requireText(answered, REASON, "Enter the reason.");
       }
@@ -328,5 +330,40 @@ public record ActionValidator(
   /** Whether a type of review agrees an action plan, in which case each action needs a measure. */
   public static boolean needsMeasures(ReviewType type) {
     return type.steps().stream().anyMatch(step -> step.items().fills(StepItems.Makes.ACTIONS));
+  }
+
+  /** Validates the partnership's response to a recommendation. */
+  private void validateResponse(RecommendationAnswered answered) {
+    if (now.plan().recommendation(answered.recommendation()).isEmpty()) {
+      result.addViolation(
+          Reason.integrity("recommendation", "That recommendation is not part of this case."));
+      return;
+    }
+    if (answered.response() == Response.NOT_ACCEPTED
+        && now.plan().actionsFor(Optional.of(answered.recommendation())).stream()
+            .anyMatch(action -> action.state().isOpen())) {
+      result.addViolation(
+          Reason.integrity("response", "This recommendation has actions that are still open.")
+              .withRemedy("Close them first, or accept the recommendation."));
+    }
+    answered.supersededBy().ifPresent(other -> validateReplacement(answered, other));
+  }
+
+  private void validateReplacement(RecommendationAnswered answered, String other) {
+    if (answered.response() != Response.SUPERSEDED) {
+      result.addViolation(
+          Reason.input(
+              REPLACEMENT, "Only select a replacement if the recommendation is superseded."));
+    } else if (other.equals(answered.recommendation())
+        || now.plan()
+            .recommendation(other)
+            .filter(
+                found -> now.plan().response(found).filter(Response.SUPERSEDED::equals).isEmpty())
+            .isEmpty()) {
+      result.addViolation(
+          Reason.input(
+              REPLACEMENT,
+              "Select another recommendation in this case that has not been superseded."));
+    }
   }
 }

@@ -18,11 +18,13 @@ import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.SubjectFields;
@@ -146,9 +148,7 @@ public final class CaseJournalIndex {
           .ifPresent(
               review -> {
                 review.add(known);
-                new SelfDeclaredInvolvement(frameworks)
-                    .agencyInvolvedBy(known, review)
-                    .ifPresent(review.involved()::add);
+                agencyInvolvedBy(known, review).ifPresent(review.involved()::add);
               });
     }
   }
@@ -318,5 +318,27 @@ public final class CaseJournalIndex {
       plan = ActionPlan.of(journal.known());
     }
     return plan;
+  }
+
+  /**
+   * Returns the agency that answers that it is involved, which then need not be named separately.
+   */
+  private Optional<String> agencyInvolvedBy(KnownEntry known, ReviewJournalIndex review) {
+    if (!(known.event() instanceof StepDone stepDone)) {
+      return Optional.empty();
+    }
+    return frameworks
+        .version(review.version())
+        .flatMap(
+            f ->
+                review.isOfCase()
+                    ? f.ofCase()
+                    : Optional.ofNullable(f.reviews().get(review.type())))
+        .flatMap(type -> type.step(stepDone.step()))
+        .filter(
+            step ->
+                step instanceof Step.Obligation duty
+                    && stepDone.answer().filter(duty.involving()::contains).isPresent())
+        .flatMap(step -> stepDone.agency());
   }
 }

@@ -10,6 +10,8 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -68,7 +70,7 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
     PendingDecisions pending = new PendingDecisions(caseFile, now);
     Stream.concat(open(), now.caseDuties().stream())
         .forEach(review -> against.addAll(pending.in(review)));
-    open().forEach(review -> against.addAll(new VersionCompatibilityCheck(to, review).all()));
+    open().forEach(review -> against.addAll(missingFromTarget(review)));
     return List.copyOf(against);
   }
 
@@ -127,5 +129,51 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
   /** Returns whether a step is complete, so that its outcome is carried over. */
   static boolean isTaken(StepStatus status) {
     return status.state() == StepStatus.State.MET && status.outcome().isPresent();
+  }
+
+  /**
+   * Finds what a review relies on that the target version lacks: its type, or the outcome of one of
+   * its steps. The review could not continue under that version.
+   */
+  private List<Reason> missingFromTarget(ReviewStatus review) {
+    Optional<ReviewType> type = Optional.ofNullable(to.reviews().get(review.type().id()));
+    return type.isEmpty()
+        ? List.of(
+            Reason.integrity(
+                    "version",
+                    "Version "
+                        + to.version()
+                        + " no longer includes “"
+                        + review.type().name()
+                        + "”.")
+                .withRemedy("Keep the case on its current version until it ends."))
+        : review.steps().stream().flatMap(step -> outcomeNotIn(type.get(), step).stream()).toList();
+  }
+
+  private Optional<Reason> outcomeNotIn(ReviewType type, StepStatus status) {
+    return status
+        .outcome()
+        .filter(outcome -> isTaken(status) && StepGraph.outcomeIds(status.step()).contains(outcome))
+        .filter(
+            outcome ->
+                type.step(status.step().id())
+                    .map(s -> !StepGraph.outcomeIds(s).contains(outcome))
+                    .orElse(false))
+        .map(outcome -> missingOutcome(status));
+  }
+
+  private Reason missingOutcome(StepStatus status) {
+    return Reason.integrity(
+            "version",
+            "“"
+                + status.step().name()
+                + "” had the outcome “"
+                + status.outcomeLabel().orElse("")
+                + "”, which version "
+                + to.version()
+                + " no longer includes.")
+        .withRemedy(
+            "Keep the case on its current version until it ends, or put that outcome back"
+                + " in the policy.");
   }
 }

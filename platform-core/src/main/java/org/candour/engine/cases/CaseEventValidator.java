@@ -16,6 +16,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
@@ -30,7 +31,11 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProgressEvent.DayPlanned;
+import org.candour.domain.journal.ProgressEvent.Extended;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
+import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
+import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -56,6 +61,7 @@ import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.files.AttachmentValidator;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.retention.RetentionValidator;
+import org.candour.engine.validation.ErasureValidator;
 import org.candour.engine.validation.SeparationOfDuties;
 import org.candour.engine.validation.ValidationResult;
 
@@ -124,11 +130,11 @@ public final class CaseEventValidator {
     } else if (event instanceof ReturnEvent returnEvent) {
       new ReturnEventValidator(context, result).validate(returnEvent);
     } else if (event instanceof ProgressEvent progressEvent) {
-      ProgressEventValidator.validate(progressEvent, context, caseFile, result);
+      validateProgress(progressEvent, context, caseFile, result);
     } else if (event instanceof DecisionEvent decisionEvent) {
       DecisionEventValidator.validate(decisionEvent, context, caseFile, result);
     } else if (event instanceof CorrectionEvent correctionEvent) {
-      CorrectionEventValidator.validate(correctionEvent, context, caseFile, result);
+      validateCorrection(correctionEvent, context, caseFile, result);
     } else if (event instanceof ScrutinyAuditEvent auditEvent) {
       ScrutinyAuditValidator.validate(auditEvent, context, result);
     } else if (event instanceof ScrutinyEvent scrutinyEvent) {
@@ -169,7 +175,7 @@ public final class CaseEventValidator {
               result)
           .validate(actionPlanEvent);
     } else if (event instanceof ValuesErased valuesErased) {
-      CaseErasureValidator.validate(valuesErased, context, caseFile, result);
+      validateErasure(valuesErased, context, caseFile, result);
     } else if (event instanceof RetentionEvent retentionEvent) {
       new RetentionValidator(context.authority(), context.proposal(), result)
           .validate(retentionEvent, caseFile.journal(), context.assessment());
@@ -275,5 +281,56 @@ public final class CaseEventValidator {
   public static Reason unknown(String id, String field, Set<String> known, String noun) {
     String nearest = SpellingSuggester.didYouMean(id, known).map(" "::concat).orElse("");
     return Reason.input(field, "The policy has no " + noun + " called “" + id + "”." + nearest);
+  }
+
+  /** Validates corrections and responses to a meeting's record. */
+  private static void validateCorrection(
+      CorrectionEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    if (event instanceof Corrected corrected) {
+      CorrectionValidator.validate(corrected, context, caseFile, result);
+    } else if (event instanceof RecordAnswered recordAnswered) {
+      new MeetingRecordResponseValidator(recordAnswered, context, caseFile, result).validate();
+    } else {
+      throw new IllegalArgumentException("No validation for " + event.getClass());
+    }
+  }
+
+  /** Validates an erasure in a case, where a hold or an open challenge can also block it. */
+  private static void validateErasure(
+      ValuesErased valuesErased, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    ErasureValidator.validate(
+        valuesErased,
+        context.isBusinessUnit(),
+        context.proposal().basis(),
+        caseFile.journal(),
+        result);
+    if (context.isBusinessUnit()) {
+      ScrutinyValidator.validateErasure(valuesErased, context, result);
+      result.addViolation(RetentionValidator.heldInCase(caseFile.journal()));
+    }
+  }
+
+  /** Validates the scheduling, extension and completion of steps. */
+  private static void validateProgress(
+      ProgressEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    if (event instanceof StepDone stepDone) {
+      ObligationValidator.validate(stepDone, context, caseFile, result);
+    } else if (event instanceof NoticeSent noticeSent) {
+      NoticeValidator.validate(noticeSent, context, caseFile, result);
+    } else if (event instanceof SittingPlanned sittingPlanned) {
+      SchedulingValidator.validate(sittingPlanned, context, result);
+    } else if (event instanceof ProgressEvent.PackSent) {
+      if (!context.authority().isBusinessUnit(context.proposal().by().person())) {
+        result.addViolation(Reason.integrity("pack", "Only the business unit can send a pack."));
+      }
+    } else if (event instanceof DayPlanned dayPlanned) {
+      SchedulingValidator.validateDay(dayPlanned, context, result);
+    } else if (event instanceof SittingCalledOff sittingCalledOff) {
+      SchedulingValidator.validateCancellation(sittingCalledOff, context, caseFile, result);
+    } else if (event instanceof Extended extended) {
+      ExtensionValidator.validate(extended, context, caseFile, result);
+    } else {
+      throw new IllegalArgumentException("No validation for " + event.getClass());
+    }
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AccessEvent;
@@ -12,6 +13,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.Sitting;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
@@ -19,8 +21,10 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.casemigration.PreMigrationView;
+import org.candour.engine.decisions.SittingReadiness;
 import org.candour.engine.documents.DocumentBinder;
 import org.candour.engine.documents.DocumentValidator;
+import org.candour.engine.documents.Gaps;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.EntryFactory;
 import org.candour.engine.validation.EventTimeRule;
@@ -71,7 +75,7 @@ public record CaseProposalValidator(
               readership.onlyLeadsContact(then, assessment, proposal.by().person()),
               proposal);
       CaseEventValidator.validate(event, context, then, readership, result);
-      SittingValidator.validate(event, context, readership, result);
+      validateSitting(event, context, readership, result);
       new DocumentValidator(withKnownFacts, then.journal(), result).validate(event);
       CaseEventValidator.checkNotInFuture(answered, context, result);
       ReplacedFactValidator.validate(event, assessment.facts(), context, result);
@@ -156,5 +160,35 @@ public record CaseProposalValidator(
         .flatMap(assessment::review)
         .flatMap(r -> caseFile.frameworks().version(r.version()))
         .or(() -> caseFile.frameworks().on(proposal.happened().day()));
+  }
+
+  /**
+   * Checks that a meeting was {@linkplain SittingReadiness ready} for the decision that it takes,
+   * and that a member who responds without one has made the same declarations.
+   */
+  private static void validateSitting(
+      JournalEvent event, CaseContext context, Readership readership, ValidationResult result) {
+    if (event instanceof DecisionEvent.Agreed agreed
+        && context.responses(agreed).isPresent()
+        && readership.mustDeclare(
+            context.caseFile(), context.assessment(), context.proposal().by().person())) {
+      result.addViolation(
+          Reason.authority("Make your declarations for this case before you respond."));
+    }
+    Optional<Sitting> sitting =
+        event.basedOnSitting().filter(at -> ReviewJournalIndex.outcomeOf(event).isPresent());
+    if (sitting.isEmpty()) {
+      return;
+    }
+    SittingReadiness readiness = new SittingReadiness(sitting.get());
+    readiness
+        .missingDeclarations(
+            person -> readership.mustDeclare(context.caseFile(), context.assessment(), person),
+            Attendee::shownAs)
+        .ifPresent(reason -> result.addStrictRequirement(reason, Gaps.WITHOUT_DECLARATIONS));
+    Optional.ofNullable(context.framework().bodies().get(sitting.get().body()))
+        .filter(constitution -> !result.forbids("chair"))
+        .flatMap(readiness::missingChair)
+        .ifPresent(reason -> result.addStrictRequirement(reason, Gaps.WITHOUT_CHAIR));
   }
 }

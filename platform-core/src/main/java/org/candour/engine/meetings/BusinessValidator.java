@@ -19,8 +19,10 @@ import org.candour.domain.journal.BusinessEvent.PaperAttached;
 import org.candour.domain.journal.BusinessEvent.QuestionReceived;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.quorum.vote.VoteVerdict;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.files.AttachmentValidator;
 import org.candour.engine.validation.Authority;
@@ -180,10 +182,9 @@ record BusinessValidator(
     List<Reason> conflicted =
         ConflictedVotes.in(motion.sitting(), item.caseId(), meeting, bodyFile);
     if (conflicted.isEmpty()) {
-      new MotionValidator(
-              BusinessSitting.of(bodyFile.withConflictsToday(), meeting, item, times().eventTime()),
-              result)
-          .validate(motion);
+      validateVotes(
+          BusinessSitting.of(bodyFile.withConflictsToday(), meeting, item, times().eventTime()),
+          motion);
     } else {
       result.addViolation(conflicted);
     }
@@ -340,5 +341,38 @@ record BusinessValidator(
 
   private MeetingTimeValidator times() {
     return new MeetingTimeValidator(bodyFile, proposal, result);
+  }
+
+  /** Validates a motion against the body's chair, quorum and voting rules. It may be lost. */
+  private void validateVotes(BusinessSitting sitting, MotionPut motion) {
+    result.addViolation(sitting.obstacles());
+    if (sitting.quorum().verdict().allows()) {
+      result.note(sitting.rules().quorumRule(), sitting.quorum().verdict().message());
+    }
+    sitting
+        .chair()
+        .chosen(sitting.sitting())
+        .ifPresent(message -> result.note(sitting.rules().chairRule(), message));
+    VoteVerdict verdict = sitting.count(motion.sitting().votes());
+    verdict
+        .refused()
+        .forEach(
+            reason ->
+                result.addViolation(
+                    sitting.rules().votingRule().map(reason::withRule).orElse(reason)));
+    result.note(sitting.rules().votingRule(), verdict.message());
+    if (verdict.state() == VoteVerdict.State.NOT_SET) {
+      return;
+    }
+    // Otherwise a vote that was overlooked would lose the motion.
+    if (!verdict.notVoted().isEmpty()) {
+      result.addViolation(
+          Reason.input(
+              "votes",
+              "Record a vote or an abstention for: " + Sentence.and(verdict.notVoted()) + "."));
+    } else if (motion.carried() != (verdict.state() == VoteVerdict.State.CARRIED)) {
+      result.addViolation(
+          Reason.input("carried", "The votes give a different result. " + verdict.message()));
+    }
   }
 }

@@ -11,6 +11,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.CalendarEvent.DaysAnswered;
@@ -24,6 +25,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
+import org.candour.domain.journal.PrivacyDetail;
 import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -42,6 +44,8 @@ import org.candour.engine.validation.ValidationResult;
 /** Validates the events of a partnership's own journal. */
 record PeopleEventValidator(PeopleContext context, ValidationResult result) {
   private static final Field NAME = Field.ofPersonal(PersonNamed.NAME, "Name", FieldKind.TEXT);
+  private static final Field HISTORY_REASON =
+      Field.ofPersonal(HistoryEvent.HistoryRemoved.REASON, "Reason", FieldKind.NARRATIVE);
 
   void validate(JournalEvent event) {
     if (event instanceof PersonNamed personNamed) {
@@ -53,7 +57,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
     } else if (event instanceof OrganisationEvent.OrganisationRecorded organisation) {
       new OrganisationValidator(context, result).validate(organisation);
     } else if (event instanceof HistoryEvent history) {
-      new HistoryValidator(context, result).validate(history);
+      validateHistory(history);
     } else if (event instanceof ProgramTold) {
       if (!context.isBusinessUnit()) {
         result.addViolation(
@@ -72,7 +76,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
     } else if (event instanceof PersonEvent.SessionsEnded ended) {
       result.addViolation(checkMayEndSessions(ended.person()));
     } else if (event instanceof PrivacyEvent.PrivacyNoticeSaved notice) {
-      new PrivacyNoticeValidator(context, result).validate(notice);
+      validatePrivacyNotice(notice);
     } else if (event instanceof SampleDrawn sampleDrawn) {
       SampleValidator.validate(sampleDrawn, context, result);
     } else if (event instanceof DaysClosed
@@ -352,5 +356,48 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
                   then,
                   status.declared());
             });
+  }
+
+  /** Validates the events about imported history. */
+  private void validateHistory(HistoryEvent event) {
+    if (!context.isBusinessUnit()) {
+      result.addViolation(
+          Reason.authority("Only the business unit can import or remove history.")
+              .withRemedy("Ask the business unit to do it."));
+    }
+    if (event instanceof HistoryEvent.HistoryRemoved) {
+      Value reason = event.answers().getOrDefault(HISTORY_REASON.id(), new Value.NotKnown()).open();
+      if (reason instanceof Value.Text text && !text.text().isBlank()) {
+        result.addViolation(HISTORY_REASON.validate(reason));
+      } else {
+        result.addViolation(Reason.input(HISTORY_REASON.id(), "Enter why you are removing it."));
+      }
+    }
+  }
+
+  /** Validates a privacy notice. An incomplete one is accepted, and says what it lacks. */
+  private void validatePrivacyNotice(PrivacyEvent.PrivacyNoticeSaved notice) {
+    if (!context.isBusinessUnit()) {
+      result.addViolation(
+          Reason.authority("Only the business unit can change the privacy notice."));
+      return;
+    }
+    for (PrivacyDetail detail : PrivacyDetail.values()) {
+      Value answer = notice.answers().get(detail.key());
+      if (answer != null) {
+        result.addViolation(checkNoticeAnswer(detail, answer.open()));
+      }
+    }
+  }
+
+  private static Optional<Reason> checkNoticeAnswer(PrivacyDetail detail, Value answer) {
+    if (TextInput.length(answer.displayText()) > PrivacyDetail.MAX_LENGTH) {
+      return Optional.of(
+          Reason.input(
+              detail.key(), "“" + detail.label() + "” must be 2,000 characters or fewer."));
+    }
+    FieldKind kind =
+        detail == PrivacyDetail.FULL_NOTICE ? FieldKind.WEB_ADDRESS : FieldKind.NARRATIVE;
+    return Field.ofPersonal(detail.key(), detail.label(), kind).validate(answer);
   }
 }

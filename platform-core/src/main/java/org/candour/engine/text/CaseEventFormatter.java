@@ -5,7 +5,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseLinkEvent;
-import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent;
@@ -22,7 +22,9 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
-import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.journal.RetentionEvent.HoldLifted;
+import org.candour.domain.journal.RetentionEvent.HoldPlaced;
+import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
@@ -105,14 +107,22 @@ final class CaseEventFormatter {
     if (event instanceof FileEvent fileEvent) {
       return new FileEntryFormatter(names).text(fileEvent);
     }
-    if (event instanceof RetentionEvent retentionEvent) {
-      return RetentionEntryFormatter.text(retentionEvent);
+    if (event instanceof HoldPlaced) {
+      return EntryText.of("Legal hold placed", "Nothing in this record can be erased.");
+    }
+    if (event instanceof HoldLifted) {
+      return EntryText.of("Legal hold lifted");
+    }
+    if (event instanceof RetentionEnded) {
+      return EntryText.of("Erased at the end of the retention period");
     }
     if (event instanceof ErasureEvent erasureEvent) {
       return new ErasureEntryFormatter(names).text(erasureEvent);
     }
-    if (event instanceof CaseMigrationEvent caseMigrationEvent) {
-      return CaseMigrationEntryFormatter.text(caseMigrationEvent);
+    if (event instanceof GoesByVersion version) {
+      return EntryText.of(
+          "Moved to version " + version.version() + " of the policy",
+          "Earlier entries still follow the previous version.");
     }
     return EntryText.GENERIC;
   }

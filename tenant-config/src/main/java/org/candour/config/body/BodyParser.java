@@ -1,5 +1,6 @@
 package org.candour.config.body;
 
+import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,10 +8,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.config.parser.CriterionParser;
 import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.parser.FrequencyParser;
+import org.candour.config.parser.KeywordSet;
 import org.candour.config.parser.SymbolKind;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.body.Body;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.BusinessRules;
 import org.candour.domain.framework.Constitution;
@@ -44,7 +49,7 @@ public record BodyParser(FrameworkParseContext context) {
         voting.voting(section),
         voting.rule(),
         section.subsections("business", kind -> business(kind, section)),
-        new MeetingsParser(context).meetings(section),
+        meetings(section),
         new AgendaParser(context).agenda(section));
   }
 
@@ -105,5 +110,26 @@ public record BodyParser(FrameworkParseContext context) {
 
   private int places(YamlSection section) {
     return section.optionalText("places").map(context::count).orElse(1);
+  }
+
+  /** Parses how often a body meets, given as one rule or a list of rules. */
+  private List<MeetingProgramme> meetings(YamlSection body) {
+    return body.items("meetings").stream()
+        .flatMap(
+            node -> YamlSection.read(node, context.frameworkErrors(), this::programmes).stream())
+        .toList();
+  }
+
+  private List<MeetingProgramme> programmes(YamlSection section) {
+    Rule rule = context.rules().of(section);
+    FrequencyParser part = new FrequencyParser(context);
+    Optional<LocalDate> since = part.since(section);
+    Optional<MeetingMode> mode =
+        section
+            .optionalText("held")
+            .map(text -> KeywordSet.HELD.of(Optional.of(text), context.frameworkErrors()));
+    return part.frequencies(section).stream()
+        .map(frequency -> new MeetingProgramme(rule, frequency, mode, since))
+        .toList();
   }
 }

@@ -1,6 +1,7 @@
 package org.candour.config.body;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,8 @@ import org.candour.config.yaml.YamlSection;
 import org.candour.domain.quorum.vote.AllAye;
 import org.candour.domain.quorum.vote.CastingVote;
 import org.candour.domain.quorum.vote.Electorate;
+import org.candour.domain.quorum.vote.Hurdle;
+import org.candour.domain.quorum.vote.Hurdles;
 import org.candour.domain.quorum.vote.Majority;
 import org.candour.domain.quorum.vote.Unanimity;
 import org.candour.domain.quorum.vote.Voting;
@@ -82,7 +85,7 @@ final class VotingParser {
   private Voting votingMethod(YamlSection section) {
     Electorate voters = voters(section);
     if (section.has("hurdles")) {
-      return new HurdleParser(context, seats).hurdles(section, voters);
+      return hurdles(section, voters);
     }
     Optional<YamlNode.Text> way = section.requiredText("way");
     String text = way.map(YamlNode.Text::text).orElse(AGREEMENT);
@@ -159,5 +162,40 @@ final class VotingParser {
         way.text(),
         "agreement of all present, majority of those voting, majority of those present,"
             + " majority of the membership, all members in favour");
+  }
+
+  /** Parses weighted voting: the weight of each seat and the thresholds that a vote must reach. */
+  private Hurdles hurdles(YamlSection section, Electorate voters) {
+    Map<String, Integer> weights = new LinkedHashMap<>();
+    section
+        .entries("weights", node -> section.text(node))
+        .forEach((seat, text) -> text.ifPresent(t -> weights.put(seat(seat, t), weight(t))));
+    List<Hurdle> hurdles = section.sections("hurdles", this::hurdle);
+    if (hurdles.isEmpty()) {
+      section.reportError(Kind.NO_PARTS, "hurdles");
+    }
+    return new Hurdles(
+        voters,
+        weights,
+        KeywordSet.AMONG.of(section.requiredText("share is"), context.frameworkErrors()),
+        hurdles);
+  }
+
+  private Hurdle hurdle(YamlSection section) {
+    return new Hurdle(
+        new ThresholdParser(context).bar(section),
+        new SeatSelectorParser(context).seats(section),
+        KeywordSet.COUNTED.of(section.requiredText("counts"), context.frameworkErrors()));
+  }
+
+  private String seat(String id, YamlNode.Text at) {
+    if (!seats.contains(id)) {
+      context.names().reportUnresolved("seat", new YamlNode.Text(at.location(), id), seats);
+    }
+    return id;
+  }
+
+  private int weight(YamlNode.Text text) {
+    return context.wholeNumber(text, "0|[1-9][0-9]{0,3}", "a whole number from 0 to 9999");
   }
 }

@@ -40,9 +40,7 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
             facts(section),
             section.sections("given", parser::parse),
             section.subsection("when", parser::parse).orElse(noAction(section)),
-            section
-                .subsection("then", new ExampleExpectationsParser(readers)::parse)
-                .orElse(ExampleExpectationsParser.accepted()));
+            section.subsection("then", this::expectations).orElse(accepted()));
     List<Example> rows = section.sections("rows", row -> row(example, row, parser));
     return rows.isEmpty() ? List.of(example) : rows;
   }
@@ -64,7 +62,7 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
         facts,
         of.given(),
         row.subsection("when", parser::parse).orElse(of.when()),
-        row.subsection("then", new ExampleExpectationsParser(readers)::parse).orElse(of.then()));
+        row.subsection("then", this::expectations).orElse(of.then()));
   }
 
   private Map<String, Value> facts(YamlSection section) {
@@ -103,5 +101,63 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
     section.subsections(
         "people", person -> all.add(new ExampleAppointmentParser(readers).of(person.id(), person)));
     return all;
+  }
+
+  /** Parses the {@code then} section of an example. */
+  private ExampleExpectations expectations(YamlSection section) {
+    return new ExampleExpectations(
+        maybe(section, "refused"),
+        readers.lists(section, "marked"),
+        new ExampleExpectations.Deadlines(
+            readers.texts(section, "due"), maybe(section, "overdue"), maybe(section, "met late")),
+        new ExampleExpectations.Progress(
+            readers.texts(section, "tests"),
+            readers.texts(section, "steps"),
+            readers.lists(section, "options")),
+        new ExampleExpectations.Meeting(
+            section.optionalString("quorum"),
+            maybe(section, "missing"),
+            section.optionalString("vote"),
+            maybe(section, "chair")),
+        new ExampleExpectations.People(
+            readers.lists(section, "seats"),
+            readers.texts(section, "settles"),
+            readers.lists(section, "tells"),
+            readers.lists(section, "unheld")),
+        new ExampleExpectations.Schedule(
+            readers.texts(section, "programme"),
+            readers.texts(section, "duties"),
+            readers.lists(section, "agenda")),
+        new ExampleExpectations.Papers(
+            readers.lists(section, "sees"),
+            readers.lists(section, "drawn"),
+            readers.ordered(section, "entries"),
+            maybe(section, "drafts")),
+        new ExampleExpectations.Access(
+            readers.lists(section, "unseen"),
+            readers.set(section, "opens for"),
+            readers.set(section, "closed to"),
+            readers.lists(section, "to declare")),
+        List.copyOf(readers.set(section, "says")));
+  }
+
+  /** Returns the default expectation, which is only that the action is accepted. */
+  private static ExampleExpectations accepted() {
+    return new ExampleExpectations(
+        Optional.empty(),
+        Map.of(),
+        new ExampleExpectations.Deadlines(Map.of(), Optional.empty(), Optional.empty()),
+        new ExampleExpectations.Progress(Map.of(), Map.of(), Map.of()),
+        new ExampleExpectations.Meeting(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
+        new ExampleExpectations.People(Map.of(), Map.of(), Map.of(), Map.of()),
+        new ExampleExpectations.Schedule(Map.of(), Map.of(), Map.of()),
+        new ExampleExpectations.Papers(Map.of(), Map.of(), Map.of(), Optional.empty()),
+        new ExampleExpectations.Access(Map.of(), Set.of(), Set.of(), Map.of()),
+        List.of());
+  }
+
+  private Optional<Set<String>> maybe(YamlSection section, String key) {
+    return section.has(key) ? Optional.of(readers.set(section, key)) : Optional.empty();
   }
 }

@@ -19,14 +19,11 @@ public final class SemanticChecks {
           new ReminderRecipientCheck(),
           new UnreachableStepCheck(),
           new UnsatisfiableConditionCheck(),
-          new EndorsementTargetCheck(),
-          new RulesOutCheck(),
-          new EndorsementSilenceCheck(),
+          new EndorsementCheck(),
           new ReopenAndCloseCheck(),
           new OutcomeCheck(),
           new BlindStepCheck(),
-          new SeparationOfDutiesCheck(),
-          new MeetingModeReasonCheck(),
+          new StepGuardCheck(),
           new OnlyWhoAnsweredCheck(),
           new RequestStepCheck(),
           new StepItemsCheck(),
@@ -54,8 +51,7 @@ public final class SemanticChecks {
           new ChronologyFieldCheck(),
           new MeaningCheck(),
           new DocumentCheck(),
-          new AgendaMonthsCheck(),
-          new AgendaListingCheck(),
+          new AgendaCheck(),
           new UnenforcedRuleCheck());
 
   private SemanticChecks() {}

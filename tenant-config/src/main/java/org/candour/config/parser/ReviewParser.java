@@ -9,8 +9,10 @@ import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Prohibition;
 import org.candour.domain.pathway.ReferralWarning;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.rule.Rule;
@@ -59,7 +61,7 @@ public record ReviewParser(FrameworkParseContext context) {
         step.blind(),
         section.optionalString("otherwise"),
         step.mails(),
-        section.subsection("report", new ReportParser(context)::report),
+        section.subsection("report", this::report),
         matter,
         section.texts("measured by").stream().map(steps::check).toList());
   }
@@ -119,5 +121,42 @@ public record ReviewParser(FrameworkParseContext context) {
         context.rules().of(section),
         section.text("advice"),
         new CriterionParser(context).parseOptional(section, "when"));
+  }
+
+  /** Parses the report that a review sends to an outside body. */
+  private ReportTemplate report(YamlSection section) {
+    OwnerParser owners = new OwnerParser(context);
+    section.required("sections");
+    return new ReportTemplate(
+        section.text("name"),
+        section.requiredText("to").map(owners::recipient).orElse(new Owner.Outside("")),
+        section.optionalString("address"),
+        section.optionalString("their reference"),
+        requiredIds(section, "decided at"),
+        requiredIds(section, "sent at"),
+        section.optionalText("signed off by").map(owners::owner),
+        section.optionalString("key events in"),
+        List.copyOf(section.subsections("sections", this::reportSection).values()));
+  }
+
+  private ReportTemplate.Section reportSection(YamlSection section) {
+    context.names().checkIdFormat(section);
+    return new ReportTemplate.Section(
+        section.id(),
+        section.text("name"),
+        section.optionalString("hint"),
+        section.texts("shows").stream()
+            .map(
+                text -> KeywordSet.REPORT_LISTINGS.of(Optional.of(text), context.frameworkErrors()))
+            .toList(),
+        section.strings("drafted from"),
+        section.strings("covers"),
+        section.flag("optional", false),
+        section.flag("needs text", false));
+  }
+
+  private static List<String> requiredIds(YamlSection section, String key) {
+    section.required(key);
+    return section.strings(key);
   }
 }

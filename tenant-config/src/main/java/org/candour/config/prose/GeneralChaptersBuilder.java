@@ -2,6 +2,8 @@ package org.candour.config.prose;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
@@ -136,11 +138,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
     paper
         .merges()
         .ifPresent(
-            merge ->
-                clauses.addStatement(
-                    paper.rule(),
-                    paper.name(),
-                    new PaperMergeDescriber(displayNames, paper).describe(merge)));
+            merge -> clauses.addStatement(paper.rule(), paper.name(), describeMerge(paper, merge)));
     paper
         .draftUntil()
         .ifPresent(
@@ -193,5 +191,26 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
             maximum ->
                 clauses.addStatement(
                     rule, topic, "Access is granted for " + maximum.displayText() + " at most."));
+  }
+
+  /** Describes how a paper merges the entries of several answers into one ordered list. */
+  private String describeMerge(Paper paper, Paper.Merge merge) {
+    Optional<Field> asked =
+        Optional.ofNullable(displayNames.framework().reviews().get(paper.review()))
+            .flatMap(paper::mergedField);
+    String by =
+        asked.map(Field::parts).orElse(List.of()).stream()
+            .map(GroupSubfield::field)
+            .filter(part -> part.id().equals(merge.by()))
+            .map(Field::label)
+            .findFirst()
+            .orElse(merge.by());
+    return "In “"
+        + displayNames.review(paper.review())
+        + "”, the entries for “"
+        + asked.map(Field::label).orElse(merge.question())
+        + "” are merged and sorted by “"
+        + by
+        + "”. Each shows the agency that provided it.";
   }
 }

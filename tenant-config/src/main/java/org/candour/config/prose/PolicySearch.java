@@ -16,6 +16,31 @@ public final class PolicySearch {
   private static final int MAX_WORDS = 20;
   private static final int MAX_EXCERPT = 280;
 
+  /** The words that people search a policy for, with the policy's words for the same thing. */
+  private static final List<List<String>> SYNONYMS =
+      List.of(
+          List.of(
+              "deadline",
+              "deadlines",
+              "timescale",
+              "timescales",
+              "timeframe",
+              "time limit",
+              "is due"),
+          List.of("quorum", "quorate", "quoracy", "inquorate"),
+          List.of("escalation", "escalate", "dispute", "disputes", "disagreement"),
+          List.of("agency", "agencies", "organisation", "organisations", "organization"),
+          List.of("member", "members", "membership", "seat", "seats"),
+          List.of("vote", "votes", "voting", "majority"),
+          List.of("chair", "chairperson", "chairman"),
+          List.of("deputy", "deputies", "substitute"),
+          List.of("form", "forms", "question", "questions"),
+          List.of("criteria", "criterion", "threshold", "thresholds"),
+          List.of("extension", "extend", "extensions"),
+          List.of("retention", "disposal", "kept for"),
+          List.of("notify", "notifies", "notification", "notice"),
+          List.of("frequency", "how often", "meets"));
+
   /** A statement, rule or glossary term, with the id of its rule; empty if it has none. */
   private record Passage(String text, String rule) {}
 
@@ -86,13 +111,13 @@ public final class PolicySearch {
 
   private long countWords(String text) {
     String normalised = normalise(text);
-    return words.stream().filter(word -> SearchSynonyms.indexIn(normalised, word) >= 0).count();
+    return words.stream().filter(word -> indexWithSynonyms(normalised, word) >= 0).count();
   }
 
   private int firstMatch(String text) {
     String normalised = normalise(text);
     return words.stream()
-        .mapToInt(word -> SearchSynonyms.indexIn(normalised, word))
+        .mapToInt(word -> indexWithSynonyms(normalised, word))
         .filter(at -> at >= 0)
         .min()
         .orElse(0);
@@ -141,5 +166,18 @@ public final class PolicySearch {
     int to = text.indexOf(' ', from + MAX_EXCERPT);
     return (from > 0 ? "… " : "")
         + (to < 0 ? text.substring(from) : text.substring(from, to) + " …");
+  }
+
+  /** Returns the position of a word, or of a synonym, in lower-case text; -1 if there is none. */
+  private static int indexWithSynonyms(String text, String word) {
+    return text.contains(word)
+        ? text.indexOf(word)
+        : SYNONYMS.stream()
+            .filter(group -> group.contains(word))
+            .flatMap(List::stream)
+            .mapToInt(synonym -> (" " + text).indexOf(" " + synonym))
+            .filter(at -> at >= 0)
+            .min()
+            .orElse(-1);
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.application.records.audittrail;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.command.StoredNames;
@@ -31,12 +34,17 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
 
 /**
  * Compares a restored partnership with its recovery log. It repeats the lost protections, skips the
  * lost references and sets the business unit's task, in one transaction and so exactly once.
  */
 final class LostPeriodRecorder {
+  private static final long MARGIN = 100;
+  private static final long MARGIN_PER_HOUR = 1;
+  private static final Pattern REFERENCE = Pattern.compile("(.*-(\\d{4}))-(\\d{4,9})");
+
   private final ServiceEntries entries;
   private final PartnershipId partnership;
   private final Store.Tx tx;
@@ -67,7 +75,7 @@ final class LostPeriodRecorder {
             log.isCompleteSince(restore.backup()));
     List<StoredEntry> kept = tx.journals().ofKinds(partnership, List.of(), Protection.KINDS);
     List<LoggedProtection> logged = log.protections();
-    ReferenceGaps.byYear(
+    skippedByYear(
             period,
             references(
                 kept.stream()
@@ -157,5 +165,46 @@ final class LostPeriodRecorder {
           .ifPresent(
               row -> items.add(new LostPeriod.Item(LostPeriod.Kind.ERASED_AGAIN, row.reference())));
     }
+  }
+
+  /**
+   * Works out how many reference numbers a restore skips: all that the log shows were lost, and a
+   * margin for any that it does not show.
+   *
+   * <p>The margin applies even to a log that looks whole, because a referral does not wait for it.
+   * It grows with time, so that restoring one backup twice does not give the same numbers twice.
+   */
+  private static Map<Integer, Long> skippedByYear(
+      LostPeriod period, List<String> restored, List<String> logged) {
+    long margin =
+        MARGIN + MARGIN_PER_HOUR * Duration.between(period.from(), period.until()).toHours();
+    Map<Integer, Long> gaps = new TreeMap<>();
+    int lastYear = LondonTime.dayOf(period.until()).getYear();
+    for (int year = LondonTime.dayOf(period.from()).getYear(); year <= lastYear; year++) {
+      gaps.put(year, margin);
+    }
+    Map<Series, Long> kept = highest(restored);
+    highest(logged)
+        .forEach(
+            (series, number) -> {
+              long lost = number - kept.getOrDefault(series, 0L);
+              if (lost > 0) {
+                gaps.merge(series.year(), lost + margin, Math::max);
+              }
+            });
+    return gaps;
+  }
+
+  private record Series(String prefix, int year) {}
+
+  private static Map<Series, Long> highest(List<String> references) {
+    return references.stream()
+        .map(REFERENCE::matcher)
+        .filter(Matcher::matches)
+        .collect(
+            Collectors.toMap(
+                parts -> new Series(parts.group(1), Integer.parseInt(parts.group(2))),
+                parts -> Long.parseLong(parts.group(3)),
+                Math::max));
   }
 }

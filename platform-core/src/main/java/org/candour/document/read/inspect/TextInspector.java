@@ -1,11 +1,14 @@
 package org.candour.document.read.inspect;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.poi.hpsf.extractor.HPSFPropertiesExtractor;
+import org.apache.poi.hwpf.HWPFDocument;
 import org.candour.document.read.text.DocumentFormat;
 import org.candour.document.read.text.DocumentText;
 import org.candour.document.read.text.PlainText;
@@ -41,7 +44,7 @@ public final class TextInspector {
       } else if (mediaType.startsWith("image/")) {
         text.addUnchecked(UncheckedKind.PICTURE);
       } else if (DocumentFormat.of(content, mediaType) == DocumentFormat.DOC) {
-        new OldWordReader(text).read(content);
+        text.readOldWord(content);
       } else {
         text.extract(mediaType, content);
       }
@@ -84,5 +87,20 @@ public final class TextInspector {
 
   void addUnchecked(UncheckedKind kind) {
     unchecked.merge(kind, 1, Integer::sum);
+  }
+
+  /** Reads a Word 97 to 2003 file. */
+  private void readOldWord(byte[] content) throws IOException {
+    try (HWPFDocument document = new HWPFDocument(new ByteArrayInputStream(content));
+        HPSFPropertiesExtractor properties = new HPSFPropertiesExtractor(document)) {
+      add(TextLocation.BODY, document.getRange().text());
+      add(TextLocation.HEADER, document.getHeaderStoryRange().text());
+      add(TextLocation.FOOTNOTE, document.getFootnoteRange().text());
+      add(TextLocation.FOOTNOTE, document.getEndnoteRange().text());
+      add(TextLocation.COMMENT, document.getCommentsRange().text());
+      add(TextLocation.TEXT_BOX, document.getMainTextboxRange().text());
+      add(TextLocation.PROPERTIES, properties.getText());
+      addUnchecked(UncheckedKind.PARTLY_READ_FORMAT);
+    }
   }
 }

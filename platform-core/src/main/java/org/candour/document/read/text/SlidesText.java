@@ -1,5 +1,6 @@
 package org.candour.document.read.text;
 
+import java.awt.Color;
 import java.awt.Dimension;
 import java.awt.geom.AffineTransform;
 import java.awt.geom.Rectangle2D;
@@ -10,7 +11,9 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.poi.hslf.usermodel.HSLFSlideShow;
 import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
+import org.apache.poi.sl.draw.DrawPaint;
 import org.apache.poi.sl.usermodel.GroupShape;
+import org.apache.poi.sl.usermodel.HighlightColorSupport;
 import org.apache.poi.sl.usermodel.PaintStyle;
 import org.apache.poi.sl.usermodel.PictureShape;
 import org.apache.poi.sl.usermodel.PlaceableShape;
@@ -25,9 +28,12 @@ import org.apache.poi.sl.usermodel.TextRun;
 import org.apache.poi.sl.usermodel.TextShape;
 import org.apache.poi.xslf.usermodel.XMLSlideShow;
 import org.apache.poi.xslf.usermodel.XSLFShape;
+import org.apache.poi.xslf.usermodel.XSLFTableCell;
 import org.apache.xmlbeans.XmlObject;
 import org.candour.document.read.office.ZipContainer;
 import org.candour.document.read.text.DocumentText.Feature;
+import org.candour.document.read.visible.Appearance;
+import org.candour.document.read.visible.Appearance.Position;
 import org.jspecify.annotations.Nullable;
 import org.openxmlformats.schemas.drawingml.x2006.main.CTNonVisualDrawingProps;
 
@@ -70,7 +76,7 @@ final class SlidesText {
           }
         }
         List<Placed> behind = masterShapes(slide);
-        int background = SlideColours.background(slide);
+        int background = background(slide);
         for (int i = 0; i < shapes.size(); i++) {
           Placed shape = shapes.get(i);
           if (!text.keepsHidden()
@@ -153,19 +159,17 @@ final class SlidesText {
     for (Placed earlier : behind) {
       if (earlier.opaque()
           && earlier.bounds().contains(shape.bounds().getCenterX(), shape.bounds().getCenterY())) {
-        paper = SlideColours.fill(earlier.shape(), paper);
+        paper = fill(earlier.shape(), paper);
       }
     }
     return paper;
   }
 
   private static void readText(TextShape<?, ?> box, int behind, TextCollector text) {
-    int paper =
-        box instanceof TableCell<?, ?> || isFilled(box) ? SlideColours.fill(box, behind) : behind;
+    int paper = box instanceof TableCell<?, ?> || isFilled(box) ? fill(box, behind) : behind;
     for (TextParagraph<?, ?, ?> paragraph : box.getTextParagraphs()) {
       for (TextRun run : paragraph.getTextRuns()) {
-        text.append(
-            Objects.requireNonNullElse(run.getRawText(), ""), SlideColours.appearance(run, paper));
+        text.append(Objects.requireNonNullElse(run.getRawText(), ""), appearance(run, paper));
       }
       text.endParagraph(false);
     }
@@ -201,5 +205,55 @@ final class SlidesText {
       }
     }
     return false;
+  }
+
+  /** Returns the colour of a slide, with POI resolving themes and masters. */
+  private static int background(Sheet<?, ?> slide) {
+    for (Sheet<?, ?> at = slide; at != null; at = at.getMasterSheet()) {
+      int colour =
+          at.getBackground() == null
+              ? TextFormat.NONE
+              : paint(at.getBackground().getFillStyle().getPaint(), TextFormat.NONE);
+      if (colour != TextFormat.NONE) {
+        return colour;
+      }
+    }
+    return Appearance.WHITE;
+  }
+
+  /** Returns the colour of a filled shape or picture that lies on another colour. */
+  private static int fill(Shape<?, ?> shape, int behind) {
+    if (shape instanceof XSLFTableCell cell) {
+      return paint(cell.getFillPaint(), behind);
+    }
+    return shape instanceof TextShape<?, ?> box
+        ? paint(box.getFillStyle().getPaint(), behind)
+        : TextFormat.VARIED;
+  }
+
+  private static Appearance appearance(TextRun run, int paper) {
+    TextFormat format = new TextFormat();
+    format.ink =
+        run.getFontColor() instanceof PaintStyle.SolidPaint solid
+            ? paint(solid, paper)
+            : TextFormat.NONE;
+    if (run instanceof HighlightColorSupport marked) {
+      format.highlight = paint(marked.getHighlightColor(), TextFormat.NONE);
+    }
+    format.points = Objects.requireNonNullElse(run.getFontSize(), format.points);
+    format.font = Objects.requireNonNullElse(run.getFontFamily(), "");
+    format.struck = run.isStrikethrough();
+    if (run.isSuperscript() || run.isSubscript()) {
+      format.position = run.isSuperscript() ? Position.SUPERSCRIPT : Position.SUBSCRIPT;
+    }
+    return format.on(paper);
+  }
+
+  private static int paint(@Nullable PaintStyle paint, int behind) {
+    if (!(paint instanceof PaintStyle.SolidPaint solid)) {
+      return paint == null ? behind : TextFormat.VARIED;
+    }
+    Color colour = DrawPaint.applyColorTransform(solid.getSolidColor());
+    return TextFormat.blend(colour.getRGB() & Appearance.WHITE, behind, colour.getAlpha() / 255.0);
   }
 }
