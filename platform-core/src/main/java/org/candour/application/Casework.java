@@ -14,7 +14,6 @@ import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.access.AccessService;
-import org.candour.application.cases.access.DeclarationService;
 import org.candour.application.cases.files.AttachmentSearch;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
@@ -25,7 +24,6 @@ import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.shared.SharedNoteService;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.referral.ReferralInboxService;
-import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.underway.UnderWayService;
@@ -52,7 +50,6 @@ import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.PolicyUpdateService;
 import org.candour.application.policy.SetupTaskService;
-import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.calendar.ClosureService;
 import org.candour.application.policy.casemigration.BackgroundWorkTrigger;
@@ -185,11 +182,6 @@ public class Casework {
   }
 
   @Produces
-  public DeclarationService declarations() {
-    return new DeclarationService(queries);
-  }
-
-  @Produces
   public MeetingService meetings() {
     return new MeetingService(runner, queries);
   }
@@ -272,12 +264,6 @@ public class Casework {
   @Produces
   public ReturnRequestService returnRequests() {
     return new ReturnRequestService(runner, queries);
-  }
-
-  /** Returns the service for changes to one agency's request. */
-  @Produces
-  public ReturnChangeService returnChanges() {
-    return new ReturnChangeService(runner);
   }
 
   /** Returns the service for the actions that follow reviews. */
@@ -404,12 +390,6 @@ public class Casework {
   @Produces
   public VersionService versions() {
     return new VersionService(runner, queries);
-  }
-
-  /** Returns the service for the bundled policy templates. */
-  @Produces
-  public TemplateService templates() {
-    return new TemplateService(queries);
   }
 
   /** The offer of a newer bundled version of a partnership's framework. */

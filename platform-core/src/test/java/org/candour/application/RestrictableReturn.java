@@ -93,8 +93,8 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
   public void restrict(Set<String> questions, Set<Long> files) {
     done(
         casework()
-            .returnChanges()
-            .execute(
+            .returnRequests()
+            .change(
                 at.user("manager"),
                 reference,
                 new ReturnChangeCommand.RestrictReturn(

@@ -5,18 +5,18 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.cases.access.DeclarationService;
+import org.candour.application.cases.access.AccessService;
 
 /** REST endpoint for the names against which a user declares their interests in a case. */
 @Path("partnerships/{partnership}/cases/{reference}/declaration")
 public class DeclarationResource extends AbstractResource {
-  @Inject DeclarationService declarationService;
+  @Inject AccessService accessService;
 
   @GET
   public DeclarationResponse show() {
-    return declarationService
+    return accessService
         .briefing(user(), reference)
-        .map(DeclarationService.Briefing::names)
+        .map(AccessService.Briefing::names)
         .map(DeclarationResponse::new)
         .orElseThrow(ProblemException::notFound);
   }

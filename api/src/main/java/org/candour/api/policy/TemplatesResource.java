@@ -11,7 +11,7 @@ import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.ChangedSentence;
-import org.candour.application.policy.TemplateService;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("partnerships/{partnership}/templates")
 public class TemplatesResource extends AbstractResource {
-  @Inject TemplateService templateService;
+  @Inject DraftService draftService;
   @Inject VersionService versionService;
 
   /** Lists the templates, starting with the one the policy was created from. */
   @GET
   public Templates list() {
     Caller caller = caller();
-    return new Templates(templateService.all(caller.user()).stream().map(Template::of).toList());
+    return new Templates(draftService.templates(caller.user()).stream().map(Template::of).toList());
   }
 
   /** Compares a version, by default the one in force, with a template. */
@@ -42,7 +42,7 @@ public class TemplatesResource extends AbstractResource {
   public TemplateCompared compare(
       @PathParam("template") String template, @QueryParam("version") @Nullable String version) {
     Caller caller = caller();
-    TemplateView older = found(templateService.find(caller.user(), template));
+    TemplateView older = found(draftService.template(caller.user(), template));
     int number = version == null ? caller.framework().version() : QueryParams.version(version);
     VersionView newer =
         found(

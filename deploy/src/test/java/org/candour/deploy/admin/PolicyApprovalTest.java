@@ -173,7 +173,7 @@ class PolicyApprovalTest {
   @Test
   void from_a_template_and_compared_with_it() {
     PolicyEditingFixture office = PolicyEditingFixture.small(own, "northshire");
-    List<TemplateView> templates = office.casework().templates().all(office.user(ANN));
+    List<TemplateView> templates = office.casework().drafts().templates(office.user(ANN));
     assertEquals(InstallationFixture.TEXTS.templates().size(), templates.size());
     TemplateView first = templates.get(0);
     DraftView begun = office.begun(new PolicyDraftCommand.BeginWithTemplate(first.id()));

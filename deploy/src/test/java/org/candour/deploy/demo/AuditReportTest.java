@@ -177,8 +177,8 @@ class AuditReportTest {
     decide("sent-back");
     done(
         demo.casework
-            .returnChanges()
-            .execute(
+            .returnRequests()
+            .change(
                 MK,
                 SECTION_11,
                 new ReturnChangeCommand.CloseReturn(

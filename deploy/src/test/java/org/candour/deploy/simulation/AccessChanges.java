@@ -86,7 +86,7 @@ record AccessChanges(Scene at) {
     return at.withAny(
         at.state().assessment().reviews().stream().flatMap(AccessChanges::restrictions),
         restrict ->
-            at.submit(at.world().casework().returnChanges()::execute, at.manager(), restrict));
+            at.submit(at.world().casework().returnRequests()::change, at.manager(), restrict));
   }
 
   private static Stream<ReturnChangeCommand> restrictions(ReviewStatus review) {

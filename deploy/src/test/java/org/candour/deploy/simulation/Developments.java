@@ -101,7 +101,7 @@ record Developments(Scene at) {
         .anyMatch(
             owner -> {
               world.openCase(owner, at.reference());
-              return at.submit(world.casework().returnChanges()::execute, owner, ask);
+              return at.submit(world.casework().returnRequests()::change, owner, ask);
             });
   }
 

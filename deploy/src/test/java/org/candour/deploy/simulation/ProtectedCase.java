@@ -208,7 +208,7 @@ final class ProtectedCase {
     ReturnChangeCommand restrict =
         new ReturnChangeCommand.RestrictReturn(
             REVIEW, STEP, POLICE, Set.of(QUESTION), Set.of(file));
-    Attempts.submit(world.casework().returnChanges()::execute, police, reference, restrict);
+    Attempts.submit(world.casework().returnRequests()::change, police, reference, restrict);
   }
 
   /** Returns the restricted sentence as a word processor would type it. */

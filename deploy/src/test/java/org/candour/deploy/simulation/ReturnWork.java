@@ -236,6 +236,6 @@ record ReturnWork(Visit visit) {
   }
 
   private void change(ReturnChangeCommand command) {
-    visit.submit(visit.casework().returnChanges()::execute, command);
+    visit.submit(visit.casework().returnRequests()::change, command);
   }
 }

@@ -111,13 +111,8 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
 
   /** Leavers are left out, so that typing an old address never restores an account's access. */
   private Optional<PersonId> withAddress(Roster roster, String address) {
-    return roster.people().stream()
-        .filter(
-            person ->
-                roster
-                    .address(person)
-                    .filter(own -> WorkEmailAddress.same(own, address))
-                    .isPresent())
+    return roster
+        .withAddress(address)
         .filter(person -> current(roster, person).findAny().isPresent())
         .min(Comparator.comparing(PersonId::value));
   }

@@ -72,8 +72,7 @@ public record PartnershipJournal(
   }
 
   public PartnershipData.StoredJournal journal() {
-    return data.journal(
-        JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership));
+    return data.ownJournal();
   }
 
   public Roster roster() {

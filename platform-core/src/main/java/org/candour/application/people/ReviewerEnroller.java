@@ -24,7 +24,6 @@ import org.candour.engine.Engine;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
-import org.candour.engine.people.WorkEmailAddress;
 
 /**
  * Gives a reviewer their role in one review, and ends it. A known person keeps their one account;
@@ -96,13 +95,8 @@ public record ReviewerEnroller(CommandContext context) {
 
   /** Reviewers come and go, but typing an address never restores the account of a staff leaver. */
   private Optional<PersonId> withAddress(Roster roster, String address) {
-    return roster.people().stream()
-        .filter(
-            person ->
-                roster
-                    .address(person)
-                    .filter(own -> WorkEmailAddress.same(own, address))
-                    .isPresent())
+    return roster
+        .withAddress(address)
         .filter(
             person ->
                 heldBy(roster, person).anyMatch(this::isActive)

@@ -122,4 +122,19 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
         },
         where -> draft(user, where));
   }
+
+  /**
+   * Returns the bundled templates to any member, starting with the one the policy was created from.
+   */
+  public List<TemplateView> templates(TenantUser user) {
+    return queries
+        .read(user, request -> DraftQueries.of(request, queries.cache()).templates())
+        .orElse(List.of());
+  }
+
+  public Optional<TemplateView> template(TenantUser user, String id) {
+    return templates(user).stream()
+        .filter(templateView -> templateView.id().equals(id))
+        .findFirst();
+  }
 }

@@ -19,7 +19,11 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
+import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
+import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
@@ -132,7 +136,7 @@ public final class CaseEventValidator {
     } else if (event instanceof ProgressEvent progressEvent) {
       validateProgress(progressEvent, context, caseFile, result);
     } else if (event instanceof DecisionEvent decisionEvent) {
-      DecisionEventValidator.validate(decisionEvent, context, caseFile, result);
+      validateDecision(decisionEvent, context, caseFile, result);
     } else if (event instanceof CorrectionEvent correctionEvent) {
       validateCorrection(correctionEvent, context, caseFile, result);
     } else if (event instanceof ScrutinyAuditEvent auditEvent) {
@@ -332,5 +336,52 @@ public final class CaseEventValidator {
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
+  }
+
+  /** Validates decisions, endorsements and disagreements. */
+  private static void validateDecision(
+      DecisionEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    if (event instanceof DecisionMade decisionMade) {
+      DecisionValidator.validate(decisionMade, context, caseFile, result);
+    } else if (event instanceof EndorsementGiven endorsementGiven) {
+      EndorsementValidator.validate(endorsementGiven, context, caseFile, result);
+    } else if (event instanceof DisagreementRaised disagreementRaised) {
+      DisagreementValidator.raised(disagreementRaised, context, result);
+    } else if (event instanceof DisagreementEscalated disagreementEscalated) {
+      DisagreementValidator.escalated(disagreementEscalated, context, result);
+    } else if (event instanceof DisagreementSettled disagreementSettled) {
+      DisagreementValidator.settled(disagreementSettled, context, caseFile, result);
+    } else if (event instanceof AttendanceCorrected attendanceCorrected) {
+      validateAttendanceCorrection(attendanceCorrected, context, caseFile, result);
+    } else if (event instanceof Agreed agreed) {
+      AgreementValidator.validate(agreed, context, caseFile, result);
+    } else {
+      throw new IllegalArgumentException("No validation for " + event.getClass());
+    }
+  }
+
+  /**
+   * This event accompanies a correction in the body's journal, which is where permission is
+   * checked.
+   */
+  private static void validateAttendanceCorrection(
+      AttendanceCorrected attendanceCorrected,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult result) {
+    boolean recordedAtItem =
+        caseFile.journal().stream()
+            .flatMap(e -> e.event().basedOnSitting().stream())
+            .anyMatch(
+                s ->
+                    s.isOf(
+                        attendanceCorrected.body(),
+                        attendanceCorrected.meeting(),
+                        attendanceCorrected.item()));
+    if (!recordedAtItem) {
+      result.addViolation(
+          Reason.integrity("item", "Nothing was recorded in this case at that agenda item."));
+    }
+    result.addViolation(context.outsiderRefusal());
   }
 }

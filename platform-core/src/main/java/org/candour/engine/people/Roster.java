@@ -341,4 +341,12 @@ public record Roster(
   public boolean hasHeld(PersonId person) {
     return held.stream().anyMatch(h -> h.appointment().person().equals(person));
   }
+
+  /** Returns everyone who has this email address, including leavers. */
+  public Stream<PersonId> withAddress(String address) {
+    return people().stream()
+        .filter(
+            person ->
+                address(person).filter(own -> WorkEmailAddress.same(own, address)).isPresent());
+  }
 }

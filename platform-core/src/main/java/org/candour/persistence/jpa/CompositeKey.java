@@ -1,6 +1,10 @@
 package org.candour.persistence.jpa;
 
 import java.io.Serializable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -10,17 +14,30 @@ import java.util.List;
 public abstract class CompositeKey implements Serializable {
   private static final long serialVersionUID = 1L;
 
-  abstract List<Object> parts();
+  /** Returns the values of the key's fields. */
+  private Object[] parts() {
+    List<Object> parts = new ArrayList<>();
+    try {
+      for (Field field : getClass().getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers())) {
+          parts.add(field.get(this));
+        }
+      }
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("The fields of a key must not be private", e);
+    }
+    return parts.toArray();
+  }
 
   @Override
   public boolean equals(Object other) {
     return other instanceof CompositeKey key
         && getClass() == key.getClass()
-        && parts().equals(key.parts());
+        && Arrays.deepEquals(parts(), key.parts());
   }
 
   @Override
   public int hashCode() {
-    return parts().hashCode();
+    return Arrays.deepHashCode(parts());
   }
 }

@@ -14,7 +14,7 @@ import org.candour.domain.tenancy.PersonId;
 /** The closing or reopening of a partnership. */
 @Entity
 @Table(name = "closing")
-@IdClass(NumberKey.class)
+@IdClass(JpaClosing.Key.class)
 @NamedQuery(
     name = "closing.newestFirst",
     query = "select r from JpaClosing r where r.partnership = :p order by r.number desc")
@@ -41,5 +41,11 @@ public class JpaClosing {
 
   public ClosingRow row() {
     return new ClosingRow(number, closed, happenedAt, new PersonId(person));
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    int number;
   }
 }

@@ -16,7 +16,7 @@ import org.candour.proof.ByteString;
 /** One saved answer of a draft return. Its number is the version for optimistic locking. */
 @Entity
 @Table(name = "half_return")
-@IdClass(DraftAnswerKey.class)
+@IdClass(JpaDraftAnswer.Key.class)
 @NamedQuery(
     name = "draftAnswer.of",
     query =
@@ -67,5 +67,15 @@ public class JpaDraftAnswer {
 
   public DraftAnswerRow row() {
     return new DraftAnswerRow(field, number, new PersonId(person), writtenAt, content);
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    String subject = "";
+    String review = "";
+    String step = "";
+    String agency = "";
+    String field = "";
   }
 }

@@ -20,7 +20,7 @@ import org.candour.domain.tenancy.PersonId;
 /** One revision of a policy draft. Its text, examples and changes are compressed. */
 @Entity
 @Table(name = "draft_revision")
-@IdClass(DraftRevisionKey.class)
+@IdClass(JpaDraftRevision.Key.class)
 @NamedQuery(
     name = "draftRevision.history",
     query =
@@ -105,5 +105,12 @@ public class JpaDraftRevision {
         .filter(parts -> parts.length == FIELD_COUNT)
         .map(parts -> new ChangedSentence(parts[0], parts[1], parts[2]))
         .toList();
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    String draft = "";
+    int revision;
   }
 }

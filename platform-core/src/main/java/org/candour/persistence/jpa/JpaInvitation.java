@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Entity
 @Table(name = "invitation")
-@IdClass(InvitationKey.class)
+@IdClass(JpaInvitation.Key.class)
 @NamedQuery(
     name = "invitation.first",
     query = "select r from JpaInvitation r where r.partnership = :p and r.invited = ''")
@@ -121,5 +121,11 @@ public class JpaInvitation {
   /** Returns when the link was last opened after it had been used. */
   public Optional<Instant> reusedAt() {
     return Optional.ofNullable(triedAt);
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    byte[] secret = {};
   }
 }

@@ -11,7 +11,7 @@ import org.candour.domain.tenancy.PersonId;
 /** The person who must act next on a meeting's draft minutes. */
 @Entity
 @Table(name = "minutes_turn")
-@IdClass(MeetingKey.class)
+@IdClass(JpaMinutesAssignment.Key.class)
 @NamedQuery(
     name = "minutesAssignment.delete",
     query =
@@ -32,5 +32,12 @@ public class JpaMinutesAssignment {
     this.body = body;
     this.meeting = meeting;
     this.person = person.value();
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    String body = "";
+    String meeting = "";
   }
 }

@@ -15,7 +15,7 @@ import org.candour.proof.ByteString;
 /** One section of a meeting's draft minutes. Its number is the version for optimistic locking. */
 @Entity
 @Table(name = "minutes_text")
-@IdClass(MinutesTextKey.class)
+@IdClass(JpaMinutesText.Key.class)
 @NamedQuery(
     name = "minutesText.of",
     query =
@@ -67,5 +67,13 @@ public class JpaMinutesText {
   public MinutesTextRow row() {
     return new MinutesTextRow(
         body, meeting, part, number, new PersonId(person), writtenAt, content);
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    String body = "";
+    String meeting = "";
+    String part = "";
   }
 }

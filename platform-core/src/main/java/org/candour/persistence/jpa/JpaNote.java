@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** A user's private note or task on a case. */
 @Entity
 @Table(name = "own_note")
-@IdClass(NoteKey.class)
+@IdClass(JpaNote.Key.class)
 @NamedQuery(
     name = "note.of",
     query =
@@ -62,5 +62,13 @@ public class JpaNote {
   public OwnNoteRow row() {
     return new OwnNoteRow(
         subject, new PersonId(person), about, writtenAt, content, Optional.ofNullable(dueOn), done);
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    String subject = "";
+    String person = "";
+    String about = "";
   }
 }

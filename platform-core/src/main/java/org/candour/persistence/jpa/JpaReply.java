@@ -14,7 +14,7 @@ import org.candour.proof.ByteString;
 
 @Entity
 @Table(name = "reply")
-@IdClass(ReplyKey.class)
+@IdClass(JpaReply.Key.class)
 @NamedQuery(
     name = "reply",
     query =
@@ -55,5 +55,13 @@ public class JpaReply {
 
   public StoredReply row() {
     return new StoredReply(requestHash, status, body, answeredAt);
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    String person = "";
+    String operation = "";
+    String idempotencyKey = "";
   }
 }

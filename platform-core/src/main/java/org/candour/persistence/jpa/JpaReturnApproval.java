@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** A request for a manager to approve a draft return. */
 @Entity
 @Table(name = "return_word")
-@IdClass(ReturnApprovalKey.class)
+@IdClass(JpaReturnApproval.Key.class)
 @NamedQuery(
     name = "returnApproval.find",
     query =
@@ -76,5 +76,14 @@ public class JpaReturnApproval {
         askedAt,
         Optional.ofNullable(answer),
         Optional.ofNullable(handedBack));
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    String subject = "";
+    String review = "";
+    String step = "";
+    String agency = "";
   }
 }

@@ -14,7 +14,7 @@ import org.candour.proof.ByteString;
 /** The hash of a policy sentence that a partnership has reviewed and left unchanged. */
 @Entity
 @Table(name = "left_as_is")
-@IdClass(SentenceKey.class)
+@IdClass(JpaReviewedSentence.Key.class)
 @NamedQuery(
     name = "reviewedSentence.all",
     query = "select r from JpaReviewedSentence r where r.partnership = :p")
@@ -39,5 +39,11 @@ public class JpaReviewedSentence {
 
   public ByteString sentence() {
     return ByteString.of(sentence);
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    byte[] sentence = {};
   }
 }

@@ -12,7 +12,7 @@ import org.candour.domain.tenancy.PersonId;
 /** The person that a user is acting as in a sandbox. */
 @Entity
 @Table(name = "sandbox_part")
-@IdClass(PersonKey.class)
+@IdClass(JpaSandboxRole.Key.class)
 @NamedQuery(
     name = "sandboxRole.find",
     query =
@@ -31,5 +31,11 @@ public class JpaSandboxRole {
     this.partnership = sandbox.value();
     this.person = person.value();
     this.actingAs = actingAs.value();
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    String person = "";
   }
 }

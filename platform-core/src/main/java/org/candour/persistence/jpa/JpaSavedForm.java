@@ -15,7 +15,7 @@ import org.candour.proof.ByteString;
 /** An encrypted form that was submitted after its user's session had ended. */
 @Entity
 @Table(name = "kept_form")
-@IdClass(SavedFormKey.class)
+@IdClass(JpaSavedForm.Key.class)
 @NamedQuery(
     name = "savedForm.of",
     query =
@@ -56,5 +56,12 @@ public class JpaSavedForm {
 
   public SavedFormRow row() {
     return new SavedFormRow(new PersonId(person), id, keptAt, keptUntil, sealed);
+  }
+
+  static class Key extends CompositeKey {
+    private static final long serialVersionUID = 1L;
+    String partnership = "";
+    String person = "";
+    String id = "";
   }
 }

@@ -1,18 +1,25 @@
 package org.candour.config.body;
 
 import java.time.LocalDate;
+import java.time.Month;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.config.parser.CriterionParser;
 import org.candour.config.parser.FrameworkParseContext;
 import org.candour.config.parser.FrequencyParser;
 import org.candour.config.parser.KeywordSet;
+import org.candour.config.parser.MonthListParser;
 import org.candour.config.parser.SymbolKind;
 import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
+import org.candour.domain.body.Agenda;
+import org.candour.domain.body.AgendaItem;
+import org.candour.domain.body.AgendaItem.Publicity;
+import org.candour.domain.body.AgendaItem.Shows;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.MeetingProgramme;
@@ -23,6 +30,10 @@ import org.candour.domain.rule.Rule;
 
 /** Parses a body: its seats, chair, quorum and voting method. */
 public record BodyParser(FrameworkParseContext context) {
+  private static final KeywordSet<Shows> SHOWS =
+      new KeywordSet<>(Shows.OPEN_ACTIONS)
+          .and(Shows.OPEN_ACTIONS.keyword(), Shows.OPEN_ACTIONS)
+          .and(Shows.OVERDUE_ACTIONS.keyword(), Shows.OVERDUE_ACTIONS);
 
   public Constitution body(YamlSection section) {
     Rule rule = context.rules().of(section);
@@ -50,7 +61,7 @@ public record BodyParser(FrameworkParseContext context) {
         voting.rule(),
         section.subsections("business", kind -> business(kind, section)),
         meetings(section),
-        new AgendaParser(context).agenda(section));
+        agenda(section));
   }
 
   private VotingParser voting(YamlSection body) {
@@ -131,5 +142,49 @@ public record BodyParser(FrameworkParseContext context) {
     return part.frequencies(section).stream()
         .map(frequency -> new MeetingProgramme(rule, frequency, mode, since))
         .toList();
+  }
+
+  /**
+   * Parses a body's standing agenda items, each for every meeting or for meetings in given months.
+   */
+  private Agenda agenda(YamlSection body) {
+    return new Agenda(
+        List.copyOf(body.subsections("agenda", this::agendaItem).values()),
+        body.subsection("meets in public", context.rules()::of));
+  }
+
+  private AgendaItem agendaItem(YamlSection section) {
+    context.names().checkIdFormat(section);
+    Optional<String> open = section.optionalString("public");
+    boolean exempt = open.equals(Optional.of("no"));
+
+    return new AgendaItem(
+        section.id(),
+        section.text("name"),
+        context.rules().of(section),
+        section.has("in") ? MonthListParser.of(section, "in", context) : Set.<Month>of(),
+        publicity(section, exempt),
+        exempt ? Optional.of(section.text("because")) : Optional.empty(),
+        section.sections("lists", this::listing),
+        section
+            .optionalText("shows")
+            .map(text -> SHOWS.of(Optional.of(text), context.frameworkErrors())));
+  }
+
+  private AgendaItem.Listing listing(YamlSection section) {
+    return new AgendaItem.Listing(
+        section
+            .requiredText("review")
+            .map(id -> context.names().check(SymbolKind.REVIEW, id))
+            .orElse(""),
+        section.text("step"),
+        section.optionalString("came to"));
+  }
+
+  private static Publicity publicity(YamlSection section, boolean exempt) {
+    if (section.flag("public", false)) {
+      return Publicity.PUBLIC;
+    }
+    return exempt ? Publicity.EXEMPT : Publicity.NOT_SET;
   }
 }

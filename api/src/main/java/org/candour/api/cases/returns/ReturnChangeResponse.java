@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.people.PeopleResponse;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.engine.assessment.AgencyReturn;
 
 /**
@@ -25,7 +25,7 @@ public record ReturnChangeResponse(
       Optional<PeopleResponse.InvitationLinkResponse> link) {}
 
   static ReturnChangeResponse of(
-      CaseView view, ReturnLocator at, Optional<ReturnChangeService.NamedContact> named) {
+      CaseView view, ReturnLocator at, Optional<ReturnRequestService.NamedContact> named) {
     return new ReturnChangeResponse(
         AgencyReturn.find(view.assessment(), at.review(), at.step(), at.agency())
             .map(found -> AgencyReturnResponse.of(view, found)),

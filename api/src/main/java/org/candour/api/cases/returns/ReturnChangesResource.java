@@ -14,8 +14,8 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.people.organisations.OrganisationParser;
-import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnChangeCommand;
@@ -30,7 +30,7 @@ public class ReturnChangesResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 128 * 1024;
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
-  @Inject ReturnChangeService returnChangeService;
+  @Inject ReturnRequestService returnRequestService;
   @Inject EmailAvailability email;
 
   /** The values of {@code do}. */
@@ -57,7 +57,7 @@ public class ReturnChangesResource extends AbstractResource {
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
     return OutcomeResponses.okWithoutETag(
-        returnChangeService.execute(user, reference, command, options),
+        returnRequestService.change(user, reference, command, options),
         named ->
             ReturnChangeResponse.of(
                 openCase(), new ReturnLocator(reference, review, step, agency), named));

@@ -15,9 +15,20 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.Engine;
+import org.candour.engine.access.CaseVisibilityFilter;
 
 /** Views and changes who has access to a case. Only the view discloses case content. */
 public record AccessService(CommandRunner runner, QueryRunner queries) {
+
+  /**
+   * What a user is shown before they declare.
+   *
+   * @param names the subject and their family; none unless the user reads a review or is asked for
+   *     a return
+   * @param onlySuppliesInformation whether they are asked for a return and take no other part
+   */
+  public record Briefing(List<String> names, boolean onlySuppliesInformation) {}
 
   /** Acknowledges an access request without revealing whether the case exists. */
   public record RequestAccepted() {}
@@ -116,5 +127,22 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
    */
   public boolean hasAccess(TenantUser user, String reference) {
     return queries.read(user, request -> request.open(reference).isPresent()).orElse(false);
+  }
+
+  /**
+   * Returns what a user needs in order to declare their interests, and logs the access. Empty if
+   * the user has no access to the case.
+   */
+  public Optional<Briefing> briefing(TenantUser user, String reference) {
+    return queries.ofCase(
+        user,
+        ReadKind.CASE,
+        reference,
+        (request, opened) -> {
+          CaseVisibilityFilter visibility =
+              Engine.visibility(opened.caseFile(), opened.assessment(), request.person());
+          return Optional.of(
+              new Briefing(visibility.namesForDeclaration(), visibility.onlySuppliesInformation()));
+        });
   }
 }

@@ -36,7 +36,7 @@ import org.candour.engine.validation.KnownEntry;
 /** Carries out one change to an agency's request within a transaction. */
 record ReturnChangeHandler(CommandContext context, String reference, ReturnChangeCommand command) {
 
-  Optional<ReturnChangeService.NamedContact> execute() {
+  Optional<ReturnRequestService.NamedContact> execute() {
     if (command instanceof ReturnChangeCommand.AskForMoreTime ask) {
       append(
           new ReturnEvent.MoreTimeAsked(
@@ -91,7 +91,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
         propose.review(), propose.step(), propose.agency(), answers);
   }
 
-  private Optional<ReturnChangeService.NamedContact> answer(
+  private Optional<ReturnRequestService.NamedContact> answer(
       ReturnChangeCommand.AnswerReturnProposal answer) {
     append(
         new ReturnEvent.ReturnProposalAnswered(
@@ -173,7 +173,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
     }
   }
 
-  private ReturnChangeService.NamedContact changeContact(
+  private ReturnRequestService.NamedContact changeContact(
       ReturnChangeCommand.ChangeReturnContact change) {
     owed();
     if (change.person().isPresent() == change.contact().isPresent()) {
@@ -197,7 +197,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
   }
 
   /** Names the contact, and sends the request unless a new invitation already carries it. */
-  private ReturnChangeService.NamedContact name(EnrolledContact contact, boolean mailServer) {
+  private ReturnRequestService.NamedContact name(EnrolledContact contact, boolean mailServer) {
     CommandContext current = context.forFollowUp().reloaded();
     RequestContext.OpenedCase opened = current.openCase(reference);
     if (current
@@ -224,7 +224,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
     if (!contact.invitationIssued()) {
       ReturnNotifier.sendRequest(mail, opened, find().orElseThrow(), contact.person());
     }
-    return new ReturnChangeService.NamedContact(
+    return new ReturnRequestService.NamedContact(
         contact.name(),
         contact.invited(),
         mailServer && reachable && !SandboxId.isSandbox(context.partnership()),

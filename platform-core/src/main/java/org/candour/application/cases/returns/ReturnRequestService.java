@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
@@ -18,6 +20,16 @@ import org.candour.engine.assessment.StepStatus;
  * The business unit's side of agency returns: requesting them, chasing them and whom to contact.
  */
 public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
+
+  /**
+   * The contact whom a command named.
+   *
+   * @param emailed whether they are emailed the request or an invitation
+   * @param link their invitation link, if it has to be passed on by hand
+   */
+  public record NamedContact(
+      String name, boolean invited, boolean emailed, Optional<IssuedInvitationLink> link) {}
+
   /** Returns the prefix of the fields in reasons about an agency's new contact. */
   public static String contactField(String agency) {
     return "newContacts." + agency + ".";
@@ -87,5 +99,20 @@ public record ReturnRequestService(CommandRunner runner, QueryRunner queries) {
         .flatMap(step -> step.agencies().stream())
         .distinct()
         .collect(Collectors.toUnmodifiableMap(agency -> agency, finder::of));
+  }
+
+  /**
+   * Changes the request to one agency: its contact, its due date, closing it or restricting it. The
+   * result is empty unless it named a contact just now.
+   */
+  public Outcome<Optional<NamedContact>> change(
+      TenantUser user, String reference, ReturnChangeCommand command, CommandOptions options) {
+    return runner.onCase(
+        user,
+        reference,
+        command,
+        options,
+        (context, opened) -> new ReturnChangeHandler(context, reference, command).execute(),
+        () -> Optional.of(Optional.empty()));
   }
 }

@@ -3,9 +3,7 @@ package org.candour.application.common.referral;
 import java.time.Instant;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.Store;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** One transaction's view of a partnership's referrals, with or without a signed-in user. */
@@ -17,7 +15,6 @@ public record ReferralSource(
 
   /** Returns the partnership's own journal, which records what was done with each referral. */
   public PartnershipData.StoredJournal journal() {
-    return data.journal(
-        JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership));
+    return data.ownJournal();
   }
 }

@@ -15,11 +15,8 @@ import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.WebhookCommand;
-import org.candour.application.common.store.Ids;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AppointmentEvent;
-import org.candour.domain.journal.JournalSubject;
-import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * Decides which commands a closed partnership still accepts. It still holds personal data, so it
@@ -62,7 +59,7 @@ final class ClosedPartnershipPolicy {
 
   private ClosedPartnershipPolicy() {}
 
-  static boolean allows(Command command, PartnershipId partnership, PartnershipData data) {
+  static boolean allows(Command command, PartnershipData data) {
     if (command instanceof AccessCommand.AgreeOnAccess agreement) {
       return agreement.act() != AccessEvent.AnswerAgreed.Reply.GIVE;
     }
@@ -71,11 +68,7 @@ final class ClosedPartnershipPolicy {
     }
     if (command instanceof AppointmentCommand.WithdrawAppointment withdrawal) {
       // Withdrawing the end of an appointment would give access back.
-      return data
-          .journal(
-              JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership))
-          .entries()
-          .stream()
+      return data.ownJournal().entries().stream()
           .anyMatch(
               entry ->
                   entry.sequence() == withdrawal.place()

@@ -297,7 +297,7 @@ public final class CommandRunner {
       Work<T> work,
       RequestContext request) {
     PartnershipData data = request.data();
-    if (data.closed() && !ClosedPartnershipPolicy.allows(command, user.partnership(), data)) {
+    if (data.closed() && !ClosedPartnershipPolicy.allows(command, data)) {
       throw RollbackException.refused(Caller.CLOSED);
     }
     Written<T> written = execute(request, options, subject, work);

@@ -225,6 +225,12 @@ public final class PartnershipData {
     return journal(JournalSubject.ofBody(body), Ids.ofBody(body));
   }
 
+  /** Returns the partnership's own journal. */
+  public StoredJournal ownJournal() {
+    return journal(
+        JournalSubject.ofPartnership(partnershipId.value()), Ids.ofPartnership(partnershipId));
+  }
+
   /** Returns a body's or the partnership's entries as if every personal value had been erased. */
   public List<JournalEntry> withoutPersonalValues(JournalSubject subject, String id) {
     return JournalReader.withPersonalValues(

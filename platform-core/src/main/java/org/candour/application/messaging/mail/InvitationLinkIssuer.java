@@ -13,7 +13,6 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.admin.PersonLinkRow;
 import org.candour.application.common.store.admin.ProvisioningRepository;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.people.InvitedPerson;
@@ -119,12 +118,7 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
   }
 
   Optional<InvitedPerson> invited(PersonId person) {
-    PartnershipData.StoredJournal journal =
-        context
-            .data()
-            .journal(
-                JournalSubject.ofPartnership(context.partnership().value()),
-                Ids.ofPartnership(context.partnership()));
+    PartnershipData.StoredJournal journal = context.data().ownJournal();
     return new InvitationExpiry(context.partnership(), context.tx())
         .applyTo(Engine.roster(journal.entries(), Instant.MAX))
         .invitation(person);

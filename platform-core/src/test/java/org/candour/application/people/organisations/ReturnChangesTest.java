@@ -16,8 +16,8 @@ import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.Respondents;
-import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
@@ -93,11 +93,11 @@ class ReturnChangesTest {
       return new Asked(unit, reference, school);
     }
 
-    Outcome<Optional<ReturnChangeService.NamedContact>> by(
+    Outcome<Optional<ReturnRequestService.NamedContact>> by(
         String person, ReturnChangeCommand command) {
       return unit.casework()
-          .returnChanges()
-          .execute(unit.user(person), reference, command, CommandOptions.now());
+          .returnRequests()
+          .change(unit.user(person), reference, command, CommandOptions.now());
     }
 
     CaseView view() {

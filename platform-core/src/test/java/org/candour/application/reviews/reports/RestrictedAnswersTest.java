@@ -420,8 +420,8 @@ class RestrictedAnswersTest {
         new ReturnChangeCommand.RestrictReturn(REVIEW, "returns", "council", Set.of(), Set.of());
     assertThat(
             at.casework()
-                .returnChanges()
-                .execute(lead, council.reference(), lift, CommandOptions.now()))
+                .returnRequests()
+                .change(lead, council.reference(), lift, CommandOptions.now()))
         .isNotInstanceOf(Outcome.Done.class);
   }
 

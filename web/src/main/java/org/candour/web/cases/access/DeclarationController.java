@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
-import org.candour.application.cases.access.DeclarationService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.tenancy.PersonId;
@@ -33,7 +32,6 @@ public class DeclarationController extends AbstractPageController {
       "Confirm every statement, or declare a conflict of interest";
 
   @Inject AccessService accessService;
-  @Inject DeclarationService declarationService;
 
   /** The page to return to afterwards. */
   @QueryParam("next")
@@ -101,7 +99,7 @@ public class DeclarationController extends AbstractPageController {
   }
 
   private FormPage page(CaseView view) {
-    DeclarationService.Briefing briefing = found(declarationService.briefing(user(), reference));
+    AccessService.Briefing briefing = found(accessService.briefing(user(), reference));
     return new FormPage(
         "access/declare.vm",
         CaseHeader.subpage(view, "Declare any interests"),

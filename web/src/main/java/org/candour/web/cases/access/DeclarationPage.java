@@ -3,7 +3,7 @@ package org.candour.web.cases.access;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.access.DeclarationService;
+import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Referrer;
@@ -43,10 +43,7 @@ public record DeclarationPage(
   }
 
   static DeclarationPage of(
-      CaseView view,
-      DeclarationService.Briefing briefing,
-      Optional<PersonId> other,
-      String returnTo) {
+      CaseView view, AccessService.Briefing briefing, Optional<PersonId> other, String returnTo) {
     Caller caller = view.caller();
     String address = CaseHeader.url(caller, view.reference());
     return new DeclarationPage(

@@ -4,7 +4,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.core.Response;
 import java.util.function.Supplier;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.returns.ReturnChangeService;
+import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.web.cases.NextTask;
@@ -22,7 +22,7 @@ public abstract class AbstractReturnController extends AbstractController {
   static final String PATH = "p/{partnership}/cases/{reference}/returns/{review}/{step}/{agency}";
 
   @Inject NextTask nextTask;
-  @Inject ReturnChangeService changes;
+  @Inject ReturnRequestService changes;
   @Inject ReturnsTab tab;
 
   /** Returns the return, or responds 404 if the user does not know of it. */
@@ -43,7 +43,7 @@ public abstract class AbstractReturnController extends AbstractController {
         () ->
             flow.submit(
                 data,
-                options -> changes.execute(user(), reference, command.get(), options),
+                options -> changes.change(user(), reference, command.get(), options),
                 named ->
                     named
                         .map(this::confirm)
@@ -51,7 +51,7 @@ public abstract class AbstractReturnController extends AbstractController {
   }
 
   /** Answers with the page rather than a redirect, because an invitation link is not stored. */
-  private Response confirm(ReturnChangeService.NamedContact contact) {
+  private Response confirm(ReturnRequestService.NamedContact contact) {
     return tab.confirm(
         user(),
         reference,

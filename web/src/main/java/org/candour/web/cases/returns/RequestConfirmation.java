@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.RequestReceipt;
-import org.candour.application.cases.returns.ReturnChangeService;
+import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
@@ -61,7 +61,7 @@ public record RequestConfirmation(
 
   /** Confirms that an agency has a new contact. */
   static RequestConfirmation of(
-      ReturnChangeService.NamedContact contact, List<InvitationLinkPage> links) {
+      ReturnRequestService.NamedContact contact, List<InvitationLinkPage> links) {
     String note = "They were not emailed. Tell them about the request yourself.";
     if (contact.emailed()) {
       note =

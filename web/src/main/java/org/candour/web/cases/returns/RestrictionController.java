@@ -57,7 +57,7 @@ public class RestrictionController extends AbstractReturnController {
         .save(
             sent,
             (data, options) ->
-                changes.execute(
+                changes.change(
                     user(),
                     reference,
                     new ReturnChangeCommand.RestrictReturn(

@@ -66,7 +66,7 @@ public class ReturnProposalController extends AbstractReturnController {
     return flow(view)
         .submit(
             data,
-            options -> changes.execute(user(), reference, command(data), options),
+            options -> changes.change(user(), reference, command(data), options),
             ReturnUrls.form(view, find(view)),
             FlashMessage.PROPOSAL_SENT);
   }

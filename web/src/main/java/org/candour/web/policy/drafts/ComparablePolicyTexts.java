@@ -7,15 +7,13 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
-import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.web.common.Link;
 
 /** Looks up the policy texts that can be compared: the draft, every version and the templates. */
-record ComparablePolicyTexts(
-    DraftService drafts, VersionService versions, TemplateService templates, Caller caller) {
+record ComparablePolicyTexts(DraftService drafts, VersionService versions, Caller caller) {
   static final String DRAFT = "draft";
 
   /**
@@ -49,7 +47,7 @@ record ComparablePolicyTexts(
     }
     return key.matches("[0-9]{1,6}")
         ? versions.find(caller.user(), Integer.parseInt(key)).flatMap(Text::of)
-        : templates.find(caller.user(), key).map(Text::of);
+        : drafts.template(caller.user(), key).map(Text::of);
   }
 
   private Optional<DraftView> open() {
@@ -63,7 +61,7 @@ record ComparablePolicyTexts(
     versions.all(caller.user()).stream()
         .flatMap(versionView -> Text.of(versionView).stream())
         .forEach(text -> choices.add(Link.to("Version " + text.key(), text.key())));
-    templates.all(caller.user()).forEach(templateView -> choices.add(choice(templateView)));
+    drafts.templates(caller.user()).forEach(templateView -> choices.add(choice(templateView)));
     return List.copyOf(choices);
   }
 

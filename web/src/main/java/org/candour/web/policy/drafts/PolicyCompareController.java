@@ -8,7 +8,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftService;
-import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.VersionService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -19,7 +18,6 @@ import org.candour.web.common.PageResponses;
 @Path("p/{partnership}/policy/versions/compare")
 public class PolicyCompareController extends AbstractPageController {
   @Inject VersionService versionService;
-  @Inject TemplateService templateService;
   @Inject DraftService draftService;
 
   @GET
@@ -28,8 +26,7 @@ public class PolicyCompareController extends AbstractPageController {
       @QueryParam("from") @DefaultValue("") String from,
       @QueryParam("to") @DefaultValue(ComparablePolicyTexts.DRAFT) String to) {
     Caller caller = caller();
-    ComparablePolicyTexts texts =
-        new ComparablePolicyTexts(draftService, versionService, templateService, caller);
+    ComparablePolicyTexts texts = new ComparablePolicyTexts(draftService, versionService, caller);
     ComparablePolicyTexts.Text older = found(texts.of(from));
     ComparablePolicyTexts.Text newer = found(texts.of(to));
     return PageResponses.show(

@@ -13,7 +13,6 @@ import java.util.List;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftService;
-import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.config.UploadContext;
@@ -38,7 +37,6 @@ public class VersionsController extends AbstractPageController {
   private static final Control<String> REASON = Control.text("reason");
 
   @Inject VersionService versionService;
-  @Inject TemplateService templateService;
   @Inject DraftService draftService;
   @Inject PageClock clock;
 
@@ -51,9 +49,8 @@ public class VersionsController extends AbstractPageController {
         VersionsPage.of(
             caller,
             versionService.all(caller.user()),
-            templateService.all(caller.user()),
-            new ComparablePolicyTexts(draftService, versionService, templateService, caller)
-                .choices(),
+            draftService.templates(caller.user()),
+            new ComparablePolicyTexts(draftService, versionService, caller).choices(),
             LondonTime.dayOf(clock.instant())));
   }
 
