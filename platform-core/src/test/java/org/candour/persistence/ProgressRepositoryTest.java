@@ -283,7 +283,8 @@ class ProgressRepositoryTest {
               db.here().value(),
               rows.get(0).id());
           sql.update(
-              "update review_case set tasks_tag = tag where partnership = ?", db.here().value());
+              "update review_case set tasks_tag = tag, about = '' where partnership = ?",
+              db.here().value());
         });
   }
 

@@ -25,8 +25,8 @@ import org.candour.deploy.health.ServiceChecks;
 import org.candour.deploy.signin.OrganisationTool;
 import org.candour.domain.rule.SpellingSuggester;
 import org.candour.persistence.AuditTrailCheckCommand;
+import org.candour.persistence.CloseableStore;
 import org.candour.persistence.Schema;
-import org.candour.persistence.StandaloneStore;
 import org.candour.persistence.StartupCheck;
 import org.candour.persistence.backup.BackupKeys;
 import org.candour.persistence.backup.BackupVerification;
@@ -185,7 +185,7 @@ public final class ApplicationEntryPoint implements ApplicationTools {
   @Override
   public int recover(DatabaseLogin login, List<String> arguments, String publicUrl) {
     try {
-      return StandaloneStore.use(
+      return CloseableStore.use(
           login.url(),
           login.user(),
           login.password(),

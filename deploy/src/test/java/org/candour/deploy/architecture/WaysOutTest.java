@@ -134,7 +134,7 @@ class WaysOutTest {
         callers(RequestContext.OpenedCase.class, "journal", "caseFile", "assessment"));
     unfiltered.addAll(callers(StoredCase.class, "caseFile", "assessment"));
     unfiltered.addAll(callers(CaseLoader.class, "file"));
-    unfiltered.addAll(callers(PartnershipData.class, "journal", "bodyJournal"));
+    unfiltered.addAll(callers(PartnershipData.class, "journal", "bodyJournal", "ownJournal"));
     Set<String> readers = callers(Value.class, "displayText", "asText");
     readers.addAll(callers(JournalEvent.class, "textOf", "displayTextOf"));
     readers.addAll(callers(Value.Text.class, "text"));

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
@@ -22,9 +21,6 @@ import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.challenges.Challenge;
-import org.candour.engine.challenges.ChallengeRespondents;
-import org.candour.engine.challenges.Challenges;
 import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
@@ -45,7 +41,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
             .all().stream().flatMap(task -> leavers.reassign(task).stream()).toList();
     JointTasks joint = new JointTasks(assessment);
     Map<String, Task> byCode = new LinkedHashMap<>();
-    challengeTasks().forEach(task -> byCode.put(task.code(), task));
+    new ChallengeTasks(caseFile, assessment).all().forEach(task -> byCode.put(task.code(), task));
     Stream.concat(recheck().stream(), documents.stream())
         .forEach(task -> byCode.putIfAbsent(task.code(), task));
     for (ReviewStatus review : assessment.all()) {
@@ -176,32 +172,5 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
         : Stream.concat(
             step.takenBy(assessment.facts()).stream(),
             new CaseParticipants(caseFile, assessment).namedRole(review, step.step()).stream());
-  }
-
-  /** Derives a task for each challenge that awaits an answer. */
-  private List<Task> challengeTasks() {
-    if (assessment.mistake().isPresent()
-        || caseFile.journal().active(RetentionEvent.RetentionEnded.class).findAny().isPresent()) {
-      return List.of();
-    }
-    return Challenges.in(caseFile, assessment).open().stream().map(this::challengeTask).toList();
-  }
-
-  private Task challengeTask(Challenge challenge) {
-    return new Task(
-        challenge.target().map(target -> target.review().review()).orElse(ReviewType.OF_CASE),
-        "challenge " + challenge.sequence(),
-        Task.Kind.ANSWER_CHALLENGE,
-        challenge
-            .target()
-            .flatMap(ChallengeRespondents.in(caseFile, assessment)::leadAuthor)
-            .map(author -> TaskOwner.of(author, "the author"))
-            .orElse(TaskOwner.BUSINESS_UNIT),
-        "Answer the scrutineer’s challenge",
-        new Task.Timing(
-            LondonTime.dayOf(challenge.entry().entry().metadata().recorded()),
-            Optional.empty(),
-            Optional.empty()),
-        Task.Rank.FIRST);
   }
 }

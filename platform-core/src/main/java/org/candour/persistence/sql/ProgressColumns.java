@@ -96,6 +96,7 @@ final class ProgressColumns {
   }
 
   private static ReviewProgressRow review(ResultSet row) throws SQLException {
+
     return new ReviewProgressRow(
         row.getString("review"),
         row.getString("review_type"),
