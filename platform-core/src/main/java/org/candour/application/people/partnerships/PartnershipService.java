@@ -62,7 +62,9 @@ public record PartnershipService(QueryRunner queries) {
    * and returns the number of projections built.
    */
   public int backfillCaseProjections(PartnershipId partnership) {
-    return backfill().backfillAccess(partnership) + backfill().backfillProgress(partnership);
+    CaseAccessBackfill backfill =
+        new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock());
+    return backfill.backfillAccess(partnership) + backfill.backfillProgress(partnership);
   }
 
   /** Records the protections that stored cases lack, and returns how many cases it read. */
@@ -74,7 +76,8 @@ public record PartnershipService(QueryRunner queries) {
 
   /** Brings task lists into line with the people who have joined or left. */
   public void refreshTasks(PartnershipId partnership) {
-    backfill().refreshTasks(partnership);
+    new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock())
+        .refreshTasks(partnership);
   }
 
   /**
@@ -82,12 +85,9 @@ public record PartnershipService(QueryRunner queries) {
    * count.
    */
   public void backfillSummaries(PartnershipId partnership) {
-    backfill().backfillListings(partnership);
-    backfill().backfillSummaries(partnership);
-  }
-
-  private CaseAccessBackfill backfill() {
-    return new CaseAccessBackfill(
-        queries.store().withLongTimeout(), queries.cache(), queries.clock());
+    CaseAccessBackfill backfill =
+        new CaseAccessBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock());
+    backfill.backfillListings(partnership);
+    backfill.backfillSummaries(partnership);
   }
 }
