@@ -4,15 +4,15 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.candour.api.common.filter.AbstractResource;
-import org.candour.application.cases.access.DeclarationService;
+import org.candour.application.cases.access.AccessService;
 
 /** REST endpoint for the names against which a user declares their interests in a case. */
 @Path("partnerships/{partnership}/cases/{reference}/declaration")
 public class DeclarationResource extends AbstractResource {
-  @Inject DeclarationService declarationService;
+  @Inject AccessService accessService;
 
   @GET
   public DeclarationResponse show() {
-    return new DeclarationResponse(found(declarationService.briefing(user(), reference)).names());
+    return new DeclarationResponse(found(accessService.briefing(user(), reference)).names());
   }
 }

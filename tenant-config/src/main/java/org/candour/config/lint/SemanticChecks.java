@@ -19,15 +19,10 @@ public final class SemanticChecks {
           new ReminderRecipientCheck(),
           new UnreachableStepCheck(),
           new UnsatisfiableConditionCheck(),
-          new EndorsementTargetCheck(),
-          new RulesOutCheck(),
-          new EndorsementSilenceCheck(),
+          new EndorsementCheck(),
           new ReopenAndCloseCheck(),
           new OutcomeCheck(),
-          new BlindStepCheck(),
-          new SeparationOfDutiesCheck(),
-          new MeetingModeReasonCheck(),
-          new OnlyWhoAnsweredCheck(),
+          new StepGuardCheck(),
           new RequestStepCheck(),
           new StepItemsCheck(),
           new ReplacementCheck(),
@@ -54,8 +49,7 @@ public final class SemanticChecks {
           new ChronologyFieldCheck(),
           new MeaningCheck(),
           new DocumentCheck(),
-          new AgendaMonthsCheck(),
-          new AgendaListingCheck(),
+          new AgendaCheck(),
           new UnenforcedRuleCheck());
 
   private SemanticChecks() {}

@@ -14,8 +14,8 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.people.organisations.OrganisationParser;
-import org.candour.application.cases.returns.ReturnChangeService;
 import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnChangeCommand;
@@ -29,7 +29,7 @@ import org.candour.http.MaxBodySize;
 public class ReturnChangesResource extends AbstractResource {
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
-  @Inject ReturnChangeService returnChangeService;
+  @Inject ReturnRequestService returnRequestService;
   @Inject EmailAvailability email;
 
   /** The values of {@code do}. */
@@ -56,7 +56,7 @@ public class ReturnChangesResource extends AbstractResource {
     CommandOptions options = commandOptions().sharing(json);
     json.validate();
     return OutcomeResponses.okWithoutETag(
-        returnChangeService.execute(user, reference, command, options),
+        returnRequestService.change(user, reference, command, options),
         named ->
             ReturnChangeResponse.of(
                 openCase(), new ReturnLocator(reference, review, step, agency), named));

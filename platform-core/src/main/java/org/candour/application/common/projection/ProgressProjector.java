@@ -122,7 +122,8 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         clock.countsClosures());
   }
 
-  private static String fit(String text) {
+  /** Shortens a text to the width of a projection's column. */
+  public static String fit(String text) {
     return text.codePointCount(0, text.length()) <= MAX_TEXT
         ? text
         : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT - 1)) + "…";

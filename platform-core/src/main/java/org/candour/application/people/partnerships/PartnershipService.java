@@ -63,9 +63,7 @@ public record PartnershipService(QueryRunner queries) {
    */
   public int backfillCaseProjections(PartnershipId partnership) {
     CaseAccessBackfill backfill = backfill();
-    return backfill.backfillAccess(partnership)
-        + backfill.backfillSubjects(partnership)
-        + backfill.backfillProgress(partnership);
+    return backfill.backfillAccess(partnership) + backfill.backfillProgress(partnership);
   }
 
   /** Records the protections that stored cases lack, and returns how many cases it read. */

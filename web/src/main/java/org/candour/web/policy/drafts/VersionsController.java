@@ -14,7 +14,6 @@ import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.InheritedChanges;
-import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.config.UploadContext;
@@ -39,7 +38,6 @@ public class VersionsController extends AbstractPageController {
   private static final Control<String> REASON = Control.text("reason");
 
   @Inject VersionService versionService;
-  @Inject TemplateService templateService;
   @Inject DraftService draftService;
   @Inject PageClock clock;
 
@@ -52,9 +50,8 @@ public class VersionsController extends AbstractPageController {
         VersionsPage.of(
             caller,
             versionService.all(caller.user()),
-            templateService.all(caller.user()),
-            new ComparablePolicyTexts(draftService, versionService, templateService, caller)
-                .choices(),
+            draftService.templates(caller.user()),
+            new ComparablePolicyTexts(draftService, versionService, caller).choices(),
             LondonTime.dayOf(clock.instant())));
   }
 
