@@ -67,6 +67,7 @@ import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.candour.web.cases.ReferralSummary;
@@ -831,7 +832,7 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  void a_worksheet_times_the_sending_and_says_when_the_referral_is_withheld() throws Exception {
+  void a_worksheet_times_the_sending_and_gives_an_endorsing_chair_the_referral() throws Exception {
     copy("dudley");
     TenantUser unit = user("dudley", "angela-dunn");
     String tyler =
@@ -864,8 +865,10 @@ class ScrutinyAuditTest {
     Worksheet sheet = audits.worksheet(chair, audit, 1).orElseThrow();
 
     assertThat(sheet.findings().toString() + sheet.papers())
-        .contains("Send the report to the national Panel", "You cannot read this referral.");
+        .contains("Send the report to the national Panel", "Referral from")
+        .doesNotContain(CaseReferral.WITHHELD);
     assertThat(ReferralSummary.of(view.assessment().reviews().get(0), view, "").get(0).text())
-        .isEqualTo("You cannot read this referral.");
+        .isNotBlank()
+        .isNotEqualTo(CaseReferral.WITHHELD);
   }
 }
