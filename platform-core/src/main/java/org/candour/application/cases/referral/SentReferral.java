@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -41,6 +42,15 @@ public record SentReferral(
     Framework framework,
     List<FileView> files,
     List<Field> askedOnAcceptance) {
+  /** The details that say who a person is. */
+  private static final Set<String> WHO =
+      Set.of(
+          FamilyFields.NAME,
+          FamilyFields.RELATIONSHIP,
+          FamilyFields.RELATED_TO,
+          FamilyFields.BORN,
+          FamilyFields.DIED_ON);
+
   public SentReferral(ReferralCommand.Refer referral, Framework framework, List<FileView> files) {
     this(referral, framework, files, List.of());
   }
@@ -87,7 +97,7 @@ public record SentReferral(
     return namedParts(true);
   }
 
-  /** The same for a paper, which travels, and so has no details of the referrer or the family. */
+  /** The same for a paper, which travels, and so says only who each person is. */
   public List<Part> partsToCirculate() {
     return namedParts(false);
   }
@@ -127,12 +137,14 @@ public record SentReferral(
       String title =
           names.get(person.position()).label()
               + (person.facts().isPresent() ? ", a subject of the referral" : "");
+      Map<String, Value> details = new HashMap<>(person.details());
+      details.keySet().removeIf(id -> !withDetails && !WHO.contains(id));
       List<FormattedAnswer> answers =
           new ArrayList<>(
               part(
                       title,
                       first ? FamilyFields.ofSubject() : FamilyFields.ofRelative(names),
-                      withDetails ? person.details() : Map.of())
+                      details)
                   .answers());
       answers.addAll(
           first ? 0 : answers.size(),
