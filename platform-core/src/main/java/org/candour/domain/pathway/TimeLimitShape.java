@@ -28,13 +28,7 @@ public sealed interface TimeLimitShape {
   RuleDescription describe(UnaryOperator<String> steps);
 
   /** Returns whether it sets a deadline, so that the step can be late. */
-  default boolean hasDeadline() {
-    return this instanceof Within
-        || this instanceof Between
-        || this instanceof Earliest
-        || this instanceof Ahead
-        || this instanceof Again;
-  }
+  boolean hasDeadline();
 
   /** A limit that is counted from one event. */
   sealed interface FromEvent extends TimeLimitShape {
@@ -48,6 +42,11 @@ public sealed interface TimeLimitShape {
 
   /** A deadline a fixed time after an event. */
   record Within(Limit limit, DeadlineAnchor anchor) implements FromEvent {
+
+    @Override
+    public boolean hasDeadline() {
+      return true;
+    }
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
@@ -67,6 +66,11 @@ public sealed interface TimeLimitShape {
   record Between(TimeWindow window, DeadlineAnchor anchor) implements FromEvent {
 
     @Override
+    public boolean hasDeadline() {
+      return true;
+    }
+
+    @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
       return RuleDescription.of(
           "It cannot be done before "
@@ -79,6 +83,11 @@ public sealed interface TimeLimitShape {
 
   /** A minimum gap after an event. */
   record NotBefore(MinimumGap gap, DeadlineAnchor anchor) implements FromEvent {
+
+    @Override
+    public boolean hasDeadline() {
+      return false;
+    }
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
@@ -99,6 +108,11 @@ public sealed interface TimeLimitShape {
     }
 
     @Override
+    public boolean hasDeadline() {
+      return true;
+    }
+
+    @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
       return new RuleDescription(
           "It is due on the earliest of these dates:",
@@ -108,6 +122,11 @@ public sealed interface TimeLimitShape {
 
   /** No fixed limit: the date is set case by case. */
   record SetByCase(String explanation) implements TimeLimitShape {
+
+    @Override
+    public boolean hasDeadline() {
+      return false;
+    }
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
@@ -120,6 +139,11 @@ public sealed interface TimeLimitShape {
    * the event may not follow any sooner.
    */
   record Ahead(MinimumGap gap, DeadlineAnchor anchor) implements FromEvent {
+
+    @Override
+    public boolean hasDeadline() {
+      return true;
+    }
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
@@ -138,6 +162,11 @@ public sealed interface TimeLimitShape {
    * @param eachYear whether it also applies to anniversaries of the event
    */
   record NotNear(Limit gap, DeadlineAnchor anchor, boolean eachYear) implements FromEvent {
+
+    @Override
+    public boolean hasDeadline() {
+      return false;
+    }
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
@@ -161,6 +190,11 @@ public sealed interface TimeLimitShape {
     }
 
     @Override
+    public boolean hasDeadline() {
+      return false;
+    }
+
+    @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
       return RuleDescription.of(
           "It cannot be planned or done " + BlackoutDays.OfTheWeek.describeDays(days) + ".");
@@ -169,6 +203,11 @@ public sealed interface TimeLimitShape {
 
   /** Excluded dates, either annual or one-off. */
   record NotBetween(BlackoutDays days) implements TimeLimitShape {
+
+    @Override
+    public boolean hasDeadline() {
+      return false;
+    }
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
@@ -183,6 +222,11 @@ public sealed interface TimeLimitShape {
    */
   record Again(Recurrence recurrence, DeadlineAnchor anchor, Optional<String> until)
       implements FromEvent {
+
+    @Override
+    public boolean hasDeadline() {
+      return true;
+    }
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
