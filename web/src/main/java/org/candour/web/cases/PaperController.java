@@ -5,7 +5,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.PaperView;
-import org.candour.application.common.request.Caller;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Page;
@@ -20,7 +19,6 @@ public class PaperController extends AbstractPageController {
   @Heavy
   public Response show(@PathParam("paper") String paper) {
     PaperView view = found(caseService.paper(user(), reference, review, paper));
-    Caller caller = view.view().caller();
     if (view.paper().isEmpty()) {
       return CaseHeader.redirectToDeclarations(view.view());
     }
