@@ -14,6 +14,7 @@ import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.FamilyEvent;
@@ -35,21 +36,15 @@ import org.candour.engine.validation.KnownEntry;
  * conflict of interest would carry over to. Only lifting the restriction ends that protection.
  */
 public record RestrictionCarrier(ReferralSource in) {
-  /** The events that can change who is in a case. */
+  /** The events, besides case details, that can change who is in a case. */
   private static final List<Class<?>> ABOUT_PEOPLE =
-      List.of(
-          ReviewEvent.FactsRecorded.class,
-          FamilyEvent.class,
-          FurtherReferralEvent.class,
-          CorrectionEvent.class);
+      List.of(FamilyEvent.class, FurtherReferralEvent.class, CorrectionEvent.class);
 
   /** Follows a change to a case, and returns whether that added entries to it. */
   public boolean follow(String caseId, List<JournalEntry> before, Journal after) {
     List<JournalEntry> appended = after.subList(before.size(), after.size());
     boolean peopleChanged =
-        appended.stream()
-            .anyMatch(
-                entry -> ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(entry.event())));
+        appended.stream().map(JournalEntry::event).anyMatch(RestrictionCarrier::mayChangePeople);
     RestrictedWords was = RestrictedContent.in(before).ownSentences();
     RestrictedWords now = RestrictedContent.in(after).ownSentences();
     if (!now.equals(was) || (peopleChanged && !now.isEmpty())) {
@@ -70,6 +65,13 @@ public record RestrictionCarrier(ReferralSource in) {
     // A link is written to both cases in turn, so each looks after itself.
     boolean linked = !CaseLinks.in(appended).isEmpty();
     return update(caseId, after, peopleChanged || linked ? after : appended, RestrictedWords.NONE);
+  }
+
+  /** A case detail that is only yes or no cannot say who a person is. */
+  private static boolean mayChangePeople(JournalEvent event) {
+    return event instanceof ReviewEvent.FactsRecorded
+        ? !event.answers().values().stream().allMatch(Value.YesNo.class::isInstance)
+        : ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event));
   }
 
   private boolean update(
