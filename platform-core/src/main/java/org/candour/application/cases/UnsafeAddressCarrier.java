@@ -1,6 +1,7 @@
 package org.candour.application.cases;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,6 +36,7 @@ import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.Whereabouts;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.PartialDate;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.WarnedAddresses;
@@ -85,7 +87,9 @@ public record UnsafeAddressCarrier(
     boolean added = false;
     for (FamilyMember member : people(caseId, journal)) {
       CaseSubject person = member.identity();
-      if (person.born().isEmpty() || (known.contains(person) && !isWarned(member, appended))) {
+      Optional<PartialDate> born =
+          member.born().flatMap(Value::knownDay).filter(PartialDate::whole);
+      if (born.isEmpty() || (known.contains(person) && !isWarned(member, appended))) {
         continue;
       }
       // Someone without a warning can only gain one, and few cases have any to give.
@@ -93,7 +97,7 @@ public record UnsafeAddressCarrier(
           isWarned(member, journal)
               ? records().everyRecord(partnership)
               : records().marked(partnership, CaseAccessProjection.WARNED);
-      for (CaseRow row : naming(person, cases)) {
+      for (CaseRow row : sharingBirthday(person, born.get().first(), cases)) {
         Journal theirs = data.cases().file(row).journal();
         for (FamilyMember same : people(row.id(), theirs)) {
           if (!row.id().equals(caseId)
@@ -245,24 +249,23 @@ public record UnsafeAddressCarrier(
             .map(phrase -> phrase.subList(0, 1))
             .distinct()
             .toList();
-    return streets.isEmpty() ? List.of() : containing(streets, records().everyRecord(partnership));
-  }
-
-  /** Another case may leave out their middle names. */
-  private List<CaseRow> naming(CaseSubject person, List<CaseRow> cases) {
-    return containing(
-        person.identifyingNames().stream()
-            .filter(name -> !name.isEmpty())
-            .map(name -> List.of(name.get(0), name.get(name.size() - 1)))
-            .toList(),
-        cases);
-  }
-
-  private List<CaseRow> containing(List<List<String>> searches, List<CaseRow> cases) {
+    List<CaseRow> cases = streets.isEmpty() ? List.of() : records().everyRecord(partnership);
     List<String> ids = cases.stream().map(CaseRow::id).toList();
     Set<String> found = new HashSet<>();
-    searches.forEach(words -> found.addAll(tx.cases().containingWords(partnership, ids, words)));
+    streets.forEach(words -> found.addAll(tx.cases().containingWords(partnership, ids, words)));
     return cases.stream().filter(row -> found.contains(row.id())).toList();
+  }
+
+  /** Searching by date is far quicker than by name, and the two must have the same date anyway. */
+  private List<CaseRow> sharingBirthday(CaseSubject person, LocalDate born, List<CaseRow> cases) {
+    Set<String> found =
+        tx.cases().containingDay(partnership, cases.stream().map(CaseRow::id).toList(), born);
+    return cases.stream()
+        .filter(
+            row ->
+                found.contains(row.id())
+                    || row.about().everyone().stream().anyMatch(person::wasBornOnSameDay))
+        .toList();
   }
 
   private DisclosureRepository records() {

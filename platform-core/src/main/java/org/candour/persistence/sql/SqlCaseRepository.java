@@ -3,6 +3,7 @@ package org.candour.persistence.sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -196,6 +197,19 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
                 + ")"
                 + conditions,
             values));
+  }
+
+  @Override
+  public Set<String> containingDay(
+      PartnershipId partnership, Collection<String> cases, LocalDate day) {
+    return cases.isEmpty()
+        ? Set.of()
+        : Set.copyOf(
+            sql.strings(
+                "select distinct subject from personal_value where partnership = ? and subject in ("
+                    + Sql.placeholders(cases)
+                    + ") and locate(?, content) > 0",
+                List.of(partnership, cases, ByteString.utf8(day.toString()))));
   }
 
   @Override

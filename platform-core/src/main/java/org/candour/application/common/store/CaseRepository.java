@@ -1,6 +1,7 @@
 package org.candour.application.common.store;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +76,9 @@ public interface CaseRepository {
    */
   Set<String> containingWords(
       PartnershipId partnership, Collection<String> cases, List<String> words);
+
+  /** Returns those of these cases in which a personal value gives this date. */
+  Set<String> containingDay(PartnershipId partnership, Collection<String> cases, LocalDate day);
 
   /**
    * Locks the case against other writers until the transaction ends. Returns false if it has
