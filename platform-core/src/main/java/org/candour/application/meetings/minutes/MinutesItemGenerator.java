@@ -2,6 +2,7 @@ package org.candour.application.meetings.minutes;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,11 +12,14 @@ import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.common.request.RequestContext;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.meetings.MinutesStatus;
 import org.candour.engine.text.FormattedAnswer;
 import org.candour.engine.text.FormattedEntry;
 import org.candour.engine.validation.Journal;
@@ -27,6 +31,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
   private static final Set<String> SHORT_ANSWERS = Set.of("Yes", "No", "Not known");
 
   List<MinutesGenerator.Part> all() {
+    Set<String> reviews = new HashSet<>();
     List<MinutesGenerator.Part> parts = new ArrayList<>();
     for (ItemStanding item : of.meeting().items()) {
       view(item)
@@ -39,7 +44,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
                           + ": "
                           + view.formatter().step(item.review(), item.step()),
                       Optional.of(item.caseId()),
-                      passages(item, view)))
+                      passages(item, view, reviews.add(item.caseId() + "/" + item.review()))))
           .ifPresent(parts::add);
     }
     return parts;
@@ -61,21 +66,35 @@ record MinutesItemGenerator(MinutesGenerator of) {
                             u.review().equals(item.review()) && u.step().id().equals(item.step())));
   }
 
-  /** Describes the item's outcome. */
-  private List<Passage> passages(ItemStanding item, CaseView view) {
+  /**
+   * Describes the item's outcome.
+   *
+   * @param first whether this is the first item about its review, so that the review's actions are
+   *     listed only once
+   */
+  private List<Passage> passages(ItemStanding item, CaseView view, boolean first) {
     List<Passage> passages = new ArrayList<>();
     String aside = of.names(stoodAside(item));
     if (!aside.isEmpty()) {
       passages.add(new Passage.Answer("Declared an interest and withdrew", aside));
     }
-    List<KnownEntry> decided =
+    List<KnownEntry> known =
         Journal.of(view.history()).asOf(of.knownAt().orElse(Instant.MAX)).known().stream()
             .filter(entry -> !entry.withdrawn())
-            .filter(entry -> isOf(item, entry))
             .toList();
+    List<KnownEntry> decided = known.stream().filter(entry -> isOf(item, entry)).toList();
     decided.forEach(entry -> passages.addAll(passages(entry, view)));
     if (decided.isEmpty()) {
       passages.add(new Passage.Words("No decision was made."));
+    }
+    List<List<String>> actions =
+        first ? known.stream().flatMap(entry -> action(entry, item, view)).toList() : List.of();
+    if (!actions.isEmpty()) {
+      passages.add(
+          new Passage.Table(
+              "Actions added to case " + view.reference() + " on the day",
+              List.of("Action", "Owner", "Due date"),
+              actions));
     }
     return passages;
   }
@@ -129,5 +148,30 @@ record MinutesItemGenerator(MinutesGenerator of) {
           1, new Passage.Table("Points considered", List.of("Point considered", "Answer"), points));
     }
     return passages;
+  }
+
+  /**
+   * Returns a table row if the entry is an action added to the item's review on the day, between
+   * the start of the meeting and the confirmation of its minutes. Nothing records where it was
+   * agreed.
+   */
+  private Stream<List<String>> action(KnownEntry known, ItemStanding item, CaseView view) {
+    return known.hasEffect()
+            && known.event() instanceof ActionAgreed actionAgreed
+            && actionAgreed.review().equals(item.review())
+            && known.happened().day().equals(of.meeting().startsAt().day())
+            && !known.happened().last().isBefore(of.meeting().startsAt().start())
+            && MinutesStatus.in(of.meeting().meeting(), of.bodyFile().journal())
+                .confirmed()
+                .stream()
+                .flatMap(version -> version.answer().stream())
+                .noneMatch(answer -> answer.at().isBefore(known.entry().metadata().recorded()))
+        ? Stream.of(
+            List.of(
+                actionAgreed.displayTextOf(ActionAgreed.TEXT),
+                view.framework().register().agencyName(actionAgreed.agency())
+                    + actionAgreed.person().map(person -> ", " + of.name(person)).orElse(""),
+                LondonTime.format(actionAgreed.by())))
+        : Stream.empty();
   }
 }

@@ -424,7 +424,8 @@ class MinutesTest {
 
     assertThat(text(later.seenBy("director")))
         .isEqualTo(confirmed)
-        .doesNotContain("Check the rota.");
+        .contains("Check the rota.")
+        .doesNotContain("Actions agreed");
   }
 
   @Test
