@@ -120,6 +120,7 @@ class ProgressRepositoryTest {
     questions.put("ProgressRepository.clocks", List.of(OWNER, NOW.minusSeconds(1), NOW, 5L, 5));
 
     questions.put("TaskRepository.dependingOnPeople", List.of());
+    questions.put("TaskRepository.uncheckedSince", List.of(NOW.plusSeconds(60)));
     questions.put("TaskRepository.ofCases", List.of(List.of(id)));
     questions.put("TaskRepository.undated", List.of(OWNER, true, Optional.of(NOW), 5));
     questions.put("TaskRepository.dated", List.of(OWNER, DueFilter.all(), NOW, 1));

@@ -27,6 +27,8 @@ import org.candour.persistence.jpa.SqlTimestamps;
  * up to a limit, so its cost does not grow with the number of cases.
  */
 public record SqlTaskRepository(Sql sql) implements TaskRepository {
+  private static final String ON_PEOPLE =
+      "(owes like 'person:%' or owes like 'family-contact:%' or owes like 'agency:%' or purpose = 'appoint_members')";
 
   private static final String OF_OWNER =
       " from open_task r force index (open_task_owner) where r.partnership = ? and r.owes";
@@ -139,10 +141,30 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   @Override
   public List<String> dependingOnPeople(PartnershipId partnership) {
     return sql.strings(
-        "select distinct subject from open_task where partnership = ?"
-            + " and (owes like 'person:%' or owes like 'family-contact:%' or owes like 'agency:%'"
-            + " or purpose = 'appoint_members') order by subject",
+        "select distinct subject from open_task where partnership = ? and "
+            + ON_PEOPLE
+            + " order by subject",
         List.of(partnership));
+  }
+
+  @Override
+  public List<String> uncheckedSince(PartnershipId partnership, Instant since) {
+    return sql.strings(
+        "select distinct r.subject from open_task r straight_join review_case c"
+            + " on c.partnership = r.partnership and c.id = r.subject where r.partnership = ?"
+            + " and "
+            + ON_PEOPLE
+            + " and greatest(c.updated_at, coalesce(c.tasks_checked_at, c.updated_at)) < ? order by r.subject",
+        List.of(partnership, SqlTimestamps.forComparison(since)));
+  }
+
+  @Override
+  public void markChecked(PartnershipId partnership, String caseId, Instant at) {
+    sql.update(
+        "update review_case set tasks_checked_at = ? where partnership = ? and id = ?",
+        SqlTimestamps.forStorage(at),
+        partnership,
+        caseId);
   }
 
   @Override

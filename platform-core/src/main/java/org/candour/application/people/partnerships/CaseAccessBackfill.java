@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.candour.application.cases.LearningProjector;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.projection.DerivedCase;
@@ -18,8 +19,11 @@ import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseProgress;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ListingRepository;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.StoredEntry;
+import org.candour.application.common.store.Visit;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.TaskRepository;
@@ -27,6 +31,7 @@ import org.candour.application.reporting.summary.SummaryProjector;
 import org.candour.application.work.search.Batches;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.CaseFile;
 
@@ -98,24 +103,51 @@ public record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantS
 
   /**
    * Projects again the tasks that depend on who is appointed. People join and leave without any
-   * change to a case.
+   * change to a case. Returns the number of cases, which is zero unless someone has.
    */
-  public void refreshTasks(PartnershipId partnership) {
+  public int refreshTasks(PartnershipId partnership) {
     List<String> ids =
         store.inTransactionWithRetry(
-            tx -> tx.repository(TaskRepository.class).dependingOnPeople(partnership));
+            tx ->
+                tx.repository(TaskRepository.class)
+                    .uncheckedSince(
+                        partnership, peopleChanged(partnership, tx).plus(Visit.SETTLING_TIME)));
     for (List<String> batch : Batches.of(ids, BATCH_SIZE)) {
       store.inTransactionWithRetry(tx -> refreshTasks(partnership, batch, tx));
     }
+    return ids.size();
+  }
+
+  /**
+   * Returns the last time that the partnership's own journal grew, an appointment began or ended,
+   * or a policy took effect.
+   */
+  private Instant peopleChanged(PartnershipId partnership, Store.Tx tx) {
+    Instant now = Clocks.now(clock, partnership, tx);
+    PartnershipData data = new PartnershipData(partnership, tx, cache, now);
+    Stream<Instant> byDate =
+        Stream.concat(
+                data.appointments().changes(),
+                data.history().versions().stream()
+                    .map(version -> LondonTime.startOf(version.inForceFrom())))
+            .filter(change -> !change.isAfter(now));
+    Stream<Instant> recorded =
+        tx.journals().newest(partnership, Ids.ofPartnership(partnership), 1, 0).stream()
+            .map(StoredEntry::recorded);
+    return Stream.concat(byDate, recorded).max(Comparator.naturalOrder()).orElse(now);
   }
 
   private List<CaseRow> refreshTasks(PartnershipId partnership, List<String> ids, Store.Tx tx) {
     TaskRepository tasks = tx.repository(TaskRepository.class);
+    Instant now = Clocks.now(clock, partnership, tx);
     return project(
         partnership,
         tx.cases().byIds(partnership, ids),
         tx,
-        (row, derived) -> tasks.replace(partnership, row.id(), derived.tasks()));
+        (row, derived) -> {
+          tasks.replace(partnership, row.id(), derived.tasks());
+          tasks.markChecked(partnership, row.id(), now);
+        });
   }
 
   /** Rebuilds outdated summaries, so that the first chart after an upgrade does not have to. */

@@ -74,9 +74,12 @@ public record PartnershipService(QueryRunner queries) {
         .run(partnership);
   }
 
-  /** Brings task lists into line with the people who have joined or left. */
-  public void refreshTasks(PartnershipId partnership) {
-    backfill().refreshTasks(partnership);
+  /**
+   * Brings task lists into line with the people who have joined or left, and returns how many cases
+   * it read.
+   */
+  public int refreshTasks(PartnershipId partnership) {
+    return backfill().refreshTasks(partnership);
   }
 
   /**

@@ -140,6 +140,16 @@ public final class Appointments {
     return left.stream().map(appointment -> appointment.left().orElseThrow()).toList();
   }
 
+  /** Returns every instant, past or to come, at which an appointment begins or ends. */
+  public Stream<Instant> changes() {
+    return Stream.concat(all.stream(), reserved.stream())
+        .flatMap(
+            a ->
+                Stream.concat(
+                    Stream.of(LondonTime.startOf(a.from())),
+                    Stream.concat(a.left().stream(), a.until().map(LondonTime::endOf).stream())));
+  }
+
   /** Returns a copy without the given appointment. */
   public Appointments without(Appointment appointment) {
     return new Appointments(all.stream().filter(a -> !a.equals(appointment)).toList(), reserved);

@@ -6,6 +6,7 @@ import static org.candour.application.PanelFixture.done;
 import static org.candour.application.people.organisations.DirectoryFixture.contact;
 import static org.candour.application.people.organisations.DirectoryFixture.refusedFields;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReturnEvent;
@@ -318,9 +320,13 @@ class ReturnChangesTest {
                         .people()
                         .execute(ann, Commands.leave(held.id()), CommandOptions.now())));
 
-    casework.partnerships().refreshTasks(db.here());
+    assertThat(casework.partnerships().refreshTasks(db.here())).isOne();
 
     assertThat(asked.tasks()).contains("Name another contact for Mill School");
+    PartnershipService later =
+        db.casework(() -> TestStore.NOW.plus(Duration.ofDays(1))).partnerships();
+    assertThat(later.refreshTasks(db.here())).as("once more, in case of a slow write").isOne();
+    assertThat(later.refreshTasks(db.here())).as("when nobody has joined or left").isZero();
   }
 
   @Test

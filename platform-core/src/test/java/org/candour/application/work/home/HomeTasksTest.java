@@ -79,14 +79,14 @@ class HomeTasksTest {
                         row.body(),
                         row.holding(),
                         row.from(),
-                        Optional.of(row.from())));
+                        Optional.of(LondonTime.dayOf(PanelFixture.TEN))));
           }
         });
 
-    at.casework().partnerships().refreshTasks(db.here());
+    Casework later = db.casework(at.framework(), () -> PanelFixture.TEN.plus(Duration.ofDays(1)));
+    later.partnerships().refreshTasks(db.here());
 
-    assertThat(tasks(at.casework(), at.user("manager")))
-        .contains("Send the report to another signer");
+    assertThat(tasks(later, at.user("manager"))).contains("Send the report to another signer");
   }
 
   @Test

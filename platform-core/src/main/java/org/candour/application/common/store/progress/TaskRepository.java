@@ -30,6 +30,12 @@ public interface TaskRepository {
   /** Returns the ids of the cases in which a named person or an agency has a task. */
   List<String> dependingOnPeople(PartnershipId partnership);
 
+  /** Returns those of {@link #dependingOnPeople} that were last written or checked before then. */
+  List<String> uncheckedSince(PartnershipId partnership, Instant since);
+
+  /** Records that the case's tasks suit the people who were appointed at this instant. */
+  void markChecked(PartnershipId partnership, String caseId, Instant at);
+
   /** Returns all the tasks of the given cases by case id, without checking access. */
   Map<String, List<Task>> ofCases(PartnershipId partnership, List<String> caseIds);
 
