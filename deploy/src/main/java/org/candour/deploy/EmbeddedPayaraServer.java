@@ -53,6 +53,9 @@ final class EmbeddedPayaraServer implements AutoCloseable {
     Path unpacked = folder.resolve(ServerEdition.ofThisJava().runtimeDirectory());
     // otherwise every request with a token scans all archives for a JSON provider
     System.setProperty("jakarta.json.provider", "org.eclipse.parsson.JsonProviderImpl");
+    // and every part of every email does the same for this one
+    System.setProperty(
+        "jakarta.mail.util.StreamProvider", "org.eclipse.angus.mail.util.MailStreamProvider");
     // Started in parallel, the server's own services can deadlock on HK2's service locator.
     System.setProperty("org.glassfish.startupThreadPolicy", "USE_NO_THREADS");
     try {

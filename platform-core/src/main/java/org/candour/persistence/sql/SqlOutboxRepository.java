@@ -115,7 +115,11 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   private List<OutboxRow> lockUnclaimed(PartnershipId partnership, String mail, Instant now) {
     return sql
         .query(
-            "select * from outbox where " + WAITING + "= ?" + UNCLAIMED + " order by id for update",
+            "select * from outbox force index (outbox_state) where "
+                + WAITING
+                + "= ?"
+                + UNCLAIMED
+                + " order by id for update",
             SqlOutboxRepository::row,
             List.of(partnership, mail, SqlTimestamps.forComparison(now)))
         .stream()
@@ -174,6 +178,20 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
           partnership,
           ids);
     }
+  }
+
+  @Override
+  public void endMessage(
+      PartnershipId partnership, String mail, State how, String why, Instant at) {
+    sql.update(
+        "update outbox force index (outbox_state) set state = ?, why = ?, ended_at = ?, claimed_until = null where "
+            + WAITING
+            + "= ?",
+        code(how),
+        why,
+        SqlTimestamps.forStorage(at),
+        partnership,
+        mail);
   }
 
   @Override

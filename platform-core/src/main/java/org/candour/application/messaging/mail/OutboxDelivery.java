@@ -51,7 +51,9 @@ public record OutboxDelivery(Store store, InstantSource clock) {
   public void markSent(PartnershipId partnership, String id) {
     store.inIdempotentTransaction(
         tx -> {
-          end(tx, partnership, id, OutboxRow.State.SENT, "", Clocks.now(clock, partnership, tx));
+          tx.repository(OutboxRepository.class)
+              .endMessage(
+                  partnership, id, OutboxRow.State.SENT, "", Clocks.now(clock, partnership, tx));
           return id;
         });
   }
@@ -67,7 +69,9 @@ public record OutboxDelivery(Store store, InstantSource clock) {
           next.ifPresentOrElse(
               then ->
                   tx.repository(OutboxRepository.class).retryLater(partnership, id, reason, then),
-              () -> end(tx, partnership, id, OutboxRow.State.FAILED, reason, now));
+              () ->
+                  tx.repository(OutboxRepository.class)
+                      .endMessage(partnership, id, OutboxRow.State.FAILED, reason, now));
           return next;
         });
   }
@@ -79,19 +83,5 @@ public record OutboxDelivery(Store store, InstantSource clock) {
         .findFirst()
         .flatMap(row -> RetrySchedule.next(row, now))
         .map(due -> due.isBefore(earliest) ? earliest : due);
-  }
-
-  private static void end(
-      Store.Tx tx,
-      PartnershipId partnership,
-      String id,
-      OutboxRow.State state,
-      String reason,
-      Instant now) {
-    List<String> ids =
-        tx.repository(OutboxRepository.class).of(partnership, id).stream()
-            .map(OutboxRow::id)
-            .toList();
-    tx.repository(OutboxRepository.class).end(partnership, ids, state, reason, now);
   }
 }

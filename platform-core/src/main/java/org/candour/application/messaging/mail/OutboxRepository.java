@@ -46,6 +46,10 @@ public interface OutboxRepository {
   void end(
       PartnershipId partnership, List<String> ids, OutboxRow.State state, String why, Instant at);
 
+  /** Does the same for every pending notification in one email or webhook message. */
+  void endMessage(
+      PartnershipId partnership, String mail, OutboxRow.State state, String why, Instant at);
+
   /** Stops all pending notifications from being sent automatically. */
   void hold(PartnershipId partnership, String why, Instant at);
 
