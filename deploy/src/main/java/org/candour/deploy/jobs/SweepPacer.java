@@ -7,11 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.candour.application.common.cdi.SingletonBean;
 
 /**
  * Makes long sweeps give way to requests, by pausing between partnerships so that all sweeps
- * together use about an eighth of the processors. Busy cores lengthen a visit, and so its pause.
+ * together use about an eighth of the processors. Busy cores lengthen a visit, and so its pause. A
+ * backlog of email is a sweep too, because writing the reminders costs more than finding them.
  *
  * <p>A lower thread priority would not spare the database. It would also stall a thread that holds
  * a row lock, a connection or a parse that requests wait for, whereas a pause holds nothing.
@@ -50,22 +52,44 @@ public class SweepPacer {
 
   /** Visits the items in order, until a visit returns false or the thread is interrupted. */
   <T> void forEachWhile(List<T> items, Predicate<T> visit) {
-    sweeps.incrementAndGet();
-    try {
-      Duration lastVisit = Duration.ZERO;
-      for (int index = 0; index < items.size(); index++) {
-        if (index >= UNPACED_VISITS) {
-          TimeUnit.NANOSECONDS.sleep(pauseAfter(lastVisit, sweeps.get()).toNanos());
-        }
-        long started = System.nanoTime();
-        if (!visit.test(items.get(index))) {
+    try (Sweep sweep = new Sweep()) {
+      for (T item : items) {
+        if (!sweep.visit(() -> visit.test(item))) {
           return;
         }
-        lastVisit = Duration.ofNanos(System.nanoTime() - started);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } finally {
+    }
+  }
+
+  /** Begins a sweep whose visits are not known in advance. */
+  public Sweep begin() {
+    return new Sweep();
+  }
+
+  /** One sweep, which has its part of the share until it is closed. */
+  public final class Sweep implements AutoCloseable {
+    private int visits;
+    private Duration lastVisit = Duration.ZERO;
+
+    private Sweep() {
+      sweeps.incrementAndGet();
+    }
+
+    /** Pauses for the last visit, and makes the next. */
+    public <T> T visit(Supplier<T> visit) throws InterruptedException {
+      if (visits++ >= UNPACED_VISITS) {
+        TimeUnit.NANOSECONDS.sleep(pauseAfter(lastVisit, sweeps.get()).toNanos());
+      }
+      long started = System.nanoTime();
+      T result = visit.get();
+      lastVisit = Duration.ofNanos(System.nanoTime() - started);
+      return result;
+    }
+
+    @Override
+    public void close() {
       sweeps.decrementAndGet();
     }
   }

@@ -18,6 +18,7 @@ import javax.net.ssl.SSLSocketFactory;
 import org.candour.application.messaging.mail.MailFailure;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.deploy.jobs.SweepPacer;
 import org.candour.domain.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,9 @@ final class MailDeliveryRun {
 
   /** How often a long run looks for partnerships whose email has become due meanwhile. */
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(15);
+
+  /** The next run sends the rest. A job that does not end would look stopped. */
+  private static final Duration LONGEST_RUN = Duration.ofMinutes(5);
 
   private final MailOutbox outbox;
   private final SmtpServerConfig server;
@@ -54,12 +58,14 @@ final class MailDeliveryRun {
    * @param due looks up the partnerships at the start, and again while the run lasts
    * @return every partnership that was due
    */
-  Set<PartnershipId> deliver(Supplier<List<PartnershipId>> due, InstantSource clock) {
+  Set<PartnershipId> deliver(
+      Supplier<List<PartnershipId>> due, InstantSource clock, SweepPacer pacer) {
     Set<PartnershipId> all = new LinkedHashSet<>(due.get());
-    try {
+    try (SweepPacer.Sweep sweep = pacer.begin()) {
+      Instant endAt = clock.instant().plus(LONGEST_RUN);
       Deque<PartnershipId> waiting = new ArrayDeque<>(all);
       Instant refreshAt = clock.instant().plus(REFRESH_INTERVAL);
-      while (!waiting.isEmpty() && rate.allowsAnother()) {
+      while (!waiting.isEmpty() && rate.allowsAnother() && refreshAt.isBefore(endAt)) {
         if (!clock.instant().isBefore(refreshAt)) {
           List<PartnershipId> found = due.get();
           found.stream().filter(next -> !waiting.contains(next)).forEach(waiting::addFirst);
@@ -67,7 +73,8 @@ final class MailDeliveryRun {
           refreshAt = clock.instant().plus(REFRESH_INTERVAL);
         }
         PartnershipId partnership = waiting.removeFirst();
-        Optional<RenderedMail> mail = outbox.next(partnership);
+        // waiting for the mail server costs nothing, so only the writing is paced
+        Optional<RenderedMail> mail = sweep.visit(() -> outbox.next(partnership));
         if (mail.isPresent()) {
           rate.count();
           if (!deliver(mail.get())) {
@@ -76,6 +83,8 @@ final class MailDeliveryRun {
           waiting.addLast(partnership);
         }
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     } finally {
       Optional.ofNullable(relay).ifPresent(SmtpConnection::close);
       relay = null;

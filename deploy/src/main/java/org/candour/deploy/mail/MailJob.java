@@ -13,6 +13,7 @@ import org.candour.application.common.request.Clocks;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.work.reminders.NoticeService;
 import org.candour.deploy.jobs.PeriodicJob;
+import org.candour.deploy.jobs.SweepPacer;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
@@ -38,15 +39,21 @@ public class MailJob extends PeriodicJob {
   private final InstantSource clock;
   private final Optional<SmtpServerConfig> server;
   private final SendRate rate;
+  private final SweepPacer pacer;
   private Instant nextNoticeCheck = Instant.MIN;
 
   @Inject
   public MailJob(
-      MailOutbox outbox, NoticeService noticeService, InstantSource clock, Config config) {
+      MailOutbox outbox,
+      NoticeService noticeService,
+      InstantSource clock,
+      SweepPacer pacer,
+      Config config) {
     super("mail", INTERVAL);
     this.outbox = outbox;
     this.noticeService = noticeService;
     this.clock = clock;
+    this.pacer = pacer;
     this.server = SmtpServerConfig.of(name -> config.getOptionalValue(name, String.class));
     this.rate =
         config
@@ -63,7 +70,7 @@ public class MailJob extends PeriodicJob {
   @Override
   public void run() {
     new MailDeliveryRun(outbox, server.orElseThrow(), Optional.empty(), rate)
-        .deliver(() -> outbox.acquirePartnerships(node, LEASE), clock)
+        .deliver(() -> outbox.acquirePartnerships(node, LEASE), clock, pacer)
         .forEach(this::recordNotices);
     Instant now = Clocks.now(clock);
     if (!now.isBefore(nextNoticeCheck)) {

@@ -171,6 +171,7 @@ class DesignLoadBenchmark {
         CacheUse.of(result.to().metrics()).describeSince(CacheUse.of(result.from().metrics())));
     printVerdict("requirement", result);
     progress("reminders have reached " + node.jobs().partnershipsVisited() + " partnerships");
+    progress(node.service().mailServer().getReceivedMessages().length + " emails sent so far");
     softly.assertThat(result.p95()).as("p95 of %d users", users).isLessThan(TARGET_MILLIS);
     softly.assertThat(result.refusals()).as("reads refused to %d users", users).isZero();
   }

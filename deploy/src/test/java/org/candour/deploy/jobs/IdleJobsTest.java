@@ -171,7 +171,8 @@ class IdleJobsTest {
             new DeadlineCheckJob(sweeps, deadlines),
             new TreeHeadSigningJob(store, signer, restore, clock, config),
             reminderJob(casework),
-            new MailJob(new MailOutbox(store, cache, clock), casework.notices(), clock, config),
+            new MailJob(
+                new MailOutbox(store, cache, clock), casework.notices(), clock, UNPACED, config),
             new WebhookJob(
                 new WebhookOutbox(store, cache, clock, new PartnershipKeys(secret)),
                 new SsrfGuard(Set.of()),

@@ -21,6 +21,7 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.fixture.Concurrently;
 import org.candour.deploy.fixture.TestNode;
+import org.candour.deploy.jobs.SweepPacer;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -91,14 +92,39 @@ class MailDeliveryRunTest {
       new TestNode(own, NOW).provisioner.open(other);
       Iterator<List<PartnershipId>> due = List.of(List.of(other), List.of(KENT)).iterator();
       AtomicLong minutes = new AtomicLong(5);
-      InstantSource slow = () -> NOW.plus(Duration.ofMinutes(minutes.incrementAndGet()));
+      InstantSource slow =
+          () -> NOW.plus(Duration.ofMinutes(Math.min(8, minutes.incrementAndGet())));
       MailOutbox outbox =
           new MailOutbox(own.store(), new ReferenceDataCache(InstallationFixture.TEXTS), slow);
 
       new MailDeliveryRun(
               outbox, server(green.getSmtp().getPort()), Optional.empty(), SendRate.unlimited())
-          .deliver(() -> due.hasNext() ? due.next() : List.of(), slow);
+          .deliver(() -> due.hasNext() ? due.next() : List.of(), slow, new SweepPacer());
 
+      assertEquals(MEETINGS, green.getReceivedMessages().length);
+    } finally {
+      green.stop();
+    }
+  }
+
+  @Test
+  void a_run_ends_after_five_minutes_and_the_next_sends_the_rest() throws Exception {
+    GreenMail green = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+    green.start();
+    try (InstallationFixture own = InstallationFixture.create()) {
+      queueInvitations(own);
+      Instant later = NOW.plus(Duration.ofMinutes(5));
+      int port = green.getSmtp().getPort();
+
+      new MailDeliveryRun(
+              new TestNode(own, later).outbox, server(port), Optional.empty(), SendRate.unlimited())
+          .deliver(
+              () -> List.of(KENT),
+              () -> later.plus(Duration.ofMinutes(green.getReceivedMessages().length)),
+              new SweepPacer());
+      assertEquals(6, green.getReceivedMessages().length);
+
+      runJob(own, port, later);
       assertEquals(MEETINGS, green.getReceivedMessages().length);
     } finally {
       green.stop();
@@ -108,7 +134,7 @@ class MailDeliveryRunTest {
   private static void runJob(InstallationFixture own, int port, Instant now) {
     MailOutbox outbox = new TestNode(own, now).outbox;
     new MailDeliveryRun(outbox, server(port), Optional.empty(), SendRate.unlimited())
-        .deliver(() -> List.of(KENT), InstantSource.system());
+        .deliver(() -> List.of(KENT), InstantSource.system(), new SweepPacer());
   }
 
   private static String id(MimeMessage mail) {

@@ -10,6 +10,7 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.work.reminders.NoticeService;
+import org.candour.deploy.jobs.SweepPacer;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -28,7 +29,7 @@ public record SecondMailNode(Store store, InstantSource clock, int smtpPort, URI
             Duration.ofMinutes(1));
     new MailDeliveryRun(
             new MailOutbox(store, cache, clock), server, Optional.empty(), SendRate.unlimited())
-        .deliver(() -> List.of(partnership), clock);
+        .deliver(() -> List.of(partnership), clock, new SweepPacer());
     new NoticeService(new QueryRunner(store, cache, clock)).recordDelivered(partnership);
   }
 }
