@@ -97,12 +97,11 @@ public record UnsafeAddressCarrier(
           isWarned(member, journal)
               ? records().everyRecord(partnership)
               : records().marked(partnership, CaseAccessProjection.WARNED);
-      for (CaseRow row : sharingBirthday(person, born.get().first(), cases)) {
+      List<CaseRow> others = cases.stream().filter(row -> !row.id().equals(caseId)).toList();
+      for (CaseRow row : sharingBirthday(person, born.get().first(), others)) {
         Journal theirs = data.cases().file(row).journal();
         for (FamilyMember same : people(row.id(), theirs)) {
-          if (!row.id().equals(caseId)
-              && person.wasBornOnSameDay(same.identity())
-              && person.isSamePerson(same.identity())) {
+          if (person.wasBornOnSameDay(same.identity()) && person.isSamePerson(same.identity())) {
             carryWarnings(journal, member, row.id(), same);
             added |= carryWarnings(theirs, same, caseId, member);
           }

@@ -123,7 +123,9 @@ public record SummaryProjector(
     List<StoredCase> cases = data.cases().inBatches(rows);
     Map<String, CaseSummary> rebuilt = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
-      CaseFile caseFile = cases.get(i).caseFile();
+      // A single case has usually just been changed, and so is in the cache.
+      CaseFile caseFile =
+          rows.size() == 1 ? data.cases().file(rows.get(i)) : cases.get(i).caseFile();
       // Another node's clock may be ahead, and the summary must cover every entry under the tag.
       Instant at =
           caseFile.journal().stream()
