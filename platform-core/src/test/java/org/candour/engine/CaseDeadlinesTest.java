@@ -14,10 +14,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.ReviewEvent.CasePassedOn;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFiguresCalculator;
@@ -339,6 +341,24 @@ class CaseDeadlinesTest {
         "3 March 2026 at 9am: 24 hours after 2 March 2026 at 9am. Counted from: the referral was"
             + " received.",
         due.message());
+  }
+
+  @Test
+  void a_deadline_that_is_overdue_when_the_case_is_passed_on_was_missed() {
+    CaseScenario late = CaseScenario.referred(CaseScenario.blank("Wed 1 Apr 2026 9:00"), false);
+    CaseScenario passed =
+        late.on("Thu 2 Apr 2026 9:00")
+            .by(PeopleFixtures.MANAGER)
+            .does(
+                new CasePassedOn(
+                    TestDates.day("Thu 2 Apr 2026"),
+                    Map.of(CasePassedOn.AREA, new Value.Text("Eastshire"))));
+
+    ReviewFigures figures =
+        new ReviewFiguresCalculator(passed.caseFile(), passed.now().instant()).all().get(0);
+
+    assertEquals(Set.of(late.now().day()), Set.copyOf(figures.daysOf(ReviewFigures.Concern.LATE)));
+    assertEquals(List.of(), figures.daysOf(ReviewFigures.Concern.OVERDUE));
   }
 
   @Test

@@ -155,7 +155,14 @@ final class CaseDiary {
                 .anyMatch(status -> status.state() == StepStatus.State.RETURNED);
     return Map.of(
         Measure.DEADLINE_MISSED,
-            passed(review, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)),
+            state.assessment().closure().isPresent()
+                ? passed(
+                    asLed(state),
+                    Set.of(
+                        StepDeadline.State.MET_LATE,
+                        StepDeadline.State.MISSED,
+                        StepDeadline.State.OVERDUE))
+                : passed(review, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)),
         Measure.DEADLINE_OVERDUE, passed(review, Set.of(StepDeadline.State.OVERDUE)),
         Measure.DISSENT,
             days(state, act -> act.event() instanceof DecisionEvent.DisagreementRaised),

@@ -99,9 +99,12 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         count(deadlinesOf(review), d -> !d.target() && d.state() == StepDeadline.State.MET),
         Map.of(
             Concern.LATE,
-            passedOn(review, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)),
+            missed(review, assessment),
             Concern.OVERDUE,
-            passedOn(review, Set.of(StepDeadline.State.OPEN, StepDeadline.State.OVERDUE)),
+            passedOn(
+                review,
+                deadlinesOf(review).stream(),
+                Set.of(StepDeadline.State.OPEN, StepDeadline.State.OVERDUE)),
             Concern.INQUORATE,
             days(entries, k -> isInquorate(k.entry(), review, facts)),
             Concern.DISSENT,
@@ -112,6 +115,38 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
             days(entries, k -> k.isActive() && k.event() instanceof Extended),
             Concern.UNANSWERED,
             Collections.nCopies(countUnanswered(review, challenges), review.opened().day())));
+  }
+
+  /** Work that was overdue when the case was passed to another area will never be done here. */
+  private List<LocalDate> missed(ReviewStatus review, Assessment assessment) {
+    CaseAssessor assessor = new CaseAssessor(caseFile, now, assessment.about());
+    Stream<StepDeadline> abandoned =
+        assessment.closure().stream()
+            .flatMap(closure -> assessor.reviewsBefore(closure).stream())
+            .filter(led -> led.review().equals(review.review()))
+            .flatMap(led -> led.steps().stream())
+            .filter(
+                step ->
+                    review
+                        .step(step.step().id())
+                        .filter(closed -> closed.state() == StepStatus.State.MET)
+                        .isEmpty())
+            .flatMap(step -> step.due().stream());
+    return Stream.concat(
+            passedOn(
+                review,
+                deadlinesOf(review).stream(),
+                Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED))
+                .stream(),
+            passedOn(
+                review,
+                abandoned,
+                Set.of(
+                    StepDeadline.State.OVERDUE,
+                    StepDeadline.State.MISSED,
+                    StepDeadline.State.MET_LATE))
+                .stream())
+        .toList();
   }
 
   /** A notice that is owed again still counts as it was first given. */
@@ -195,8 +230,9 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
   /**
    * Returns the first day on which each binding deadline in these states is known to have passed.
    */
-  private static List<LocalDate> passedOn(ReviewStatus review, Set<StepDeadline.State> states) {
-    return deadlinesOf(review).stream()
+  private static List<LocalDate> passedOn(
+      ReviewStatus review, Stream<StepDeadline> deadlines, Set<StepDeadline.State> states) {
+    return deadlines
         .filter(due -> !due.target() && states.contains(due.state()))
         .flatMap(
             due ->
