@@ -14,7 +14,7 @@ record RecordedPerson(String id, CaseSubject identity, String role) {
   }
 
   String description() {
-    return (identity.names().isEmpty() ? "Name not known" : identity.displayText())
+    return (identity.names().isEmpty() ? "No name held" : identity.displayText())
         + " ("
         + role
         + ")";
