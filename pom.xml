@@ -50,8 +50,6 @@
     <payara6.version>6.2025.10</payara6.version>
     <jakartaee.version>10.0.0</jakartaee.version>
     <microprofile.version>6.1</microprofile.version>
-    <mvc.version>2.1.0</mvc.version>
-    <krazo.version>3.0.1</krazo.version>
     <eclipselink.version>4.0.7</eclipselink.version>
 
     <!-- Libraries bundled with the application -->
@@ -218,18 +216,6 @@
         <artifactId>microprofile</artifactId>
         <version>${microprofile.version}</version>
         <type>pom</type>
-        <scope>provided</scope>
-      </dependency>
-      <dependency>
-        <groupId>jakarta.mvc</groupId>
-        <artifactId>jakarta.mvc-api</artifactId>
-        <version>${mvc.version}</version>
-        <scope>provided</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.eclipse.krazo</groupId>
-        <artifactId>krazo-core</artifactId>
-        <version>${krazo.version}</version>
         <scope>provided</scope>
       </dependency>
       <dependency>

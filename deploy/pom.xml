@@ -153,11 +153,6 @@
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-api</artifactId>
     </dependency>
-    <!-- the crawls load the page controllers to list their routes -->
-    <dependency>
-      <groupId>jakarta.mvc</groupId>
-      <artifactId>jakarta.mvc-api</artifactId>
-    </dependency>
     <!-- provisioning and demo seeding run inside the server, from the war's classes -->
     <dependency>
       <groupId>org.eclipse.microprofile</groupId>

@@ -33,14 +33,6 @@
       <type>pom</type>
     </dependency>
     <dependency>
-      <groupId>jakarta.mvc</groupId>
-      <artifactId>jakarta.mvc-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.krazo</groupId>
-      <artifactId>krazo-core</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.apache.velocity</groupId>
       <artifactId>velocity-engine-core</artifactId>
     </dependency>

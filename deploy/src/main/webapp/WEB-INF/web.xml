@@ -20,8 +20,8 @@
     <url-pattern>/not-found.html</url-pattern>
   </servlet-mapping>
 
-  <!-- Declared so that it starts first. At start-up, Payara 7 fills the @Context fields of CDI providers, such as
-       Krazo's, only in the first REST application. -->
+  <!-- Declared so that it starts first. At start-up, Payara 7 fills the @Context fields of CDI providers
+       only in the first REST application. -->
   <servlet>
     <servlet-name>pages</servlet-name>
     <servlet-class>org.glassfish.jersey.servlet.ServletContainer</servlet-class>

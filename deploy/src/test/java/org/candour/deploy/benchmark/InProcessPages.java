@@ -2,7 +2,6 @@ package org.candour.deploy.benchmark;
 
 import jakarta.annotation.PostConstruct;
 import jakarta.inject.Inject;
-import jakarta.mvc.Models;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -32,7 +31,7 @@ import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
 import org.candour.web.common.PageModel;
-import org.candour.web.common.filter.PageModelFilter;
+import org.candour.web.common.filter.ContactMenuFilter;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +54,6 @@ final class InProcessPages {
     beans.put(Config.class, answering(Config.class, Map.of("getOptionalValue", Optional.empty())));
     beans.put(HttpServletRequest.class, answering(HttpServletRequest.class, Map.of()));
 
-    beans.put(Models.class, answering(Models.class, Map.of()));
     beans.put(
         SecurityContext.class,
         answering(SecurityContext.class, Map.of("getUserPrincipal", principal)));
@@ -88,7 +86,7 @@ final class InProcessPages {
       }
       Response response = (Response) method.invoke(create(controller, all), arguments.toArray());
       if (response.getEntity() instanceof PageModel page) {
-        create(PageModelFilter.class, all).putModels(page);
+        create(ContactMenuFilter.class, all).withOwnMenu(page);
       }
       return response.getStatus();
     } catch (ReflectiveOperationException e) {

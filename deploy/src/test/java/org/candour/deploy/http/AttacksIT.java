@@ -417,7 +417,9 @@ class AttacksIT extends AbstractHttpTestCase {
             team.get(decided.aCase()))
         .forEach(answer -> assertTrue(answer.status() < 500, answer::toString));
     String log = log();
-    assertTrue(log.contains("Eclipse Krazo"), "this is not the log of the application");
+    assertTrue(
+        log.contains("candour was successfully deployed"),
+        "this is not the log of the application");
     for (String word : marked.split(" ", -1)) {
       assertFalse(log.contains(word), () -> around(log, word));
     }

@@ -12,10 +12,7 @@ import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 
-/**
- * Downloads a case export or the proof of one decision. It renders no page, so it is not an MVC
- * controller.
- */
+/** Downloads a case export or the proof of one decision. */
 @Path("p/{partnership}/cases/{reference}")
 public class ExportDownload extends AbstractController {
   private static final String ZIP = "application/zip";

@@ -1,6 +1,5 @@
 package org.candour.web.common;
 
-import jakarta.mvc.Controller;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.candour.application.cases.CaseView;
@@ -9,10 +8,8 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 
 /**
- * A controller whose responses are pages. Jakarta MVC checks the CSRF token of each POST. A
- * download extends {@link AbstractController} instead.
+ * A controller whose responses are pages. A download extends {@link AbstractController} instead.
  */
-@Controller
 public abstract class AbstractPageController extends AbstractController {
   /** Returns a form's action on the case. The command is built only once the form is valid. */
   protected Function<CommandOptions, Outcome<CaseView>> onCase(Supplier<CaseCommand> command) {

@@ -2,17 +2,16 @@ package org.candour.web.common;
 
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.candour.http.PublicUrl;
 import org.candour.http.ServiceCookie;
-import org.eclipse.krazo.security.CsrfToken;
-import org.eclipse.krazo.security.CsrfTokenStrategy;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the CSRF token in its own cookie instead of the session.
@@ -22,37 +21,41 @@ import org.jspecify.annotations.Nullable;
  * on cross-site form posts: users return from their organisation's sign-in by such a link, and the
  * pages that they left open must stay valid.
  */
-public final class CsrfCookie implements CsrfTokenStrategy {
+public final class CsrfCookie {
+  /** The name of the hidden field that repeats the token. */
+  public static final String FIELD = "csrf";
+
   private static final String FRESH = CsrfCookie.class.getName();
   private static final int BYTES = 24;
+  private static final SecureRandom RANDOM = new SecureRandom();
 
-  private final SecureRandom random = new SecureRandom();
   private final PublicUrl address;
   private final String name;
 
-  /** Creates the strategy for the service at the given public URL. */
-  public CsrfCookie(PublicUrl address) {
+  private CsrfCookie(PublicUrl address) {
     this.address = address;
     this.name = ServiceCookie.CSRF.nameAt(address);
   }
 
-  /** Creates the strategy for the configured public URL. */
+  /** Returns the cookie for the configured public URL. */
   public static CsrfCookie ofThisService() {
     return new CsrfCookie(PublicUrl.fromConfig());
   }
 
-  @Override
-  public Optional<CsrfToken> getToken(
-      HttpServletRequest request, HttpServletResponse response, boolean create) {
-    Optional<String> existing = currentToken(request);
-    return existing.isPresent() || !create
-        ? existing.map(CsrfCookie::token)
-        : Optional.of(token(issueToken(request, response)));
+  /** Returns the field for a page's forms, and sets the cookie if the browser has none. */
+  public CsrfField field(HttpServletRequest request, Consumer<String> setCookie) {
+    return new CsrfField(
+        FIELD, currentToken(request).orElseGet(() -> issueToken(request, setCookie)));
   }
 
   /** Whether a submitted token matches the browser's CSRF cookie. */
-  public boolean isValid(HttpServletRequest request, @Nullable String token) {
-    return currentToken(request).filter(h -> h.equals(token)).isPresent();
+  public boolean isValid(HttpServletRequest request, String token) {
+    return currentToken(request)
+        .filter(
+            own ->
+                MessageDigest.isEqual(
+                    own.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8)))
+        .isPresent();
   }
 
   /** Returns the browser's current token, including one issued during this request. */
@@ -68,12 +71,12 @@ public final class CsrfCookie implements CsrfTokenStrategy {
             .findFirst();
   }
 
-  private String issueToken(HttpServletRequest request, HttpServletResponse response) {
+  private String issueToken(HttpServletRequest request, Consumer<String> setCookie) {
     byte[] bytes = new byte[BYTES];
-    random.nextBytes(bytes);
+    RANDOM.nextBytes(bytes);
     String value = HexFormat.of().formatHex(bytes);
     request.setAttribute(FRESH, value);
-    response.addHeader("Set-Cookie", name + "=" + value + address.cookieAttributes("Lax"));
+    setCookie.accept(name + "=" + value + address.cookieAttributes("Lax"));
     return value;
   }
 
@@ -83,9 +86,5 @@ public final class CsrfCookie implements CsrfTokenStrategy {
    */
   public String deletionHeader() {
     return name + "=" + address.cookieAttributes("Lax") + "; Max-Age=0";
-  }
-
-  private static CsrfToken token(String value) {
-    return new CsrfToken("X-Candour-Form", "csrf", value);
   }
 }

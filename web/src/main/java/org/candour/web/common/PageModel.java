@@ -8,11 +8,15 @@ public record PageModel(String template, Map<String, Object> variables) {
 
   /** Returns a copy that shows this message, unless the page has one of its own. */
   public PageModel withBanner(String text) {
-    if (!(variables.get("page") instanceof Page layout) || !layout.banner().isEmpty()) {
-      return this;
-    }
+    return variables.get("page") instanceof Page layout && layout.banner().isEmpty()
+        ? with(layout.withBanner(text))
+        : this;
+  }
+
+  /** Returns a copy with another layout. */
+  public PageModel with(Page layout) {
     Map<String, Object> all = new HashMap<>(variables);
-    all.put("page", layout.withBanner(text));
+    all.put("page", layout);
     return new PageModel(template, all);
   }
 }

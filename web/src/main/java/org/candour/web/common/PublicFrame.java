@@ -20,7 +20,9 @@ public record PublicFrame(String title, String partnership, String home, String 
     return Urls.of("public", partnershipId, "privacy");
   }
 
-  /** Renders a controller's page in this frame, without Jakarta MVC, which would set a cookie. */
+  /**
+   * Renders a controller's page in this frame, without the page writer, which would set a cookie.
+   */
   public static Response render(
       Response response,
       String partnership,

@@ -10,10 +10,7 @@ import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 
-/**
- * Downloads an audit's results as a spreadsheet. It renders no page, so it is not an MVC
- * controller.
- */
+/** Downloads an audit's results as a spreadsheet. */
 @Path("p/{partnership}/cases/{reference}/audit/spreadsheet")
 public class AuditDownload extends AbstractController {
   @Inject AuditService auditService;

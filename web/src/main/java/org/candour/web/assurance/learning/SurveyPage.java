@@ -20,7 +20,7 @@ import org.candour.web.common.rendering.TemplateRenderer;
 public record SurveyPage(String status, String course, List<Question> questions) {
   private static final int GONE = 410;
 
-  /** Renders the page itself, because Jakarta MVC would set a cookie. */
+  /** Renders the page itself, because the page writer would set a cookie. */
   static Response render(
       SurveyService.SurveyForm survey, FormData data, TemplateRenderer templates) {
     List<FieldError> errors =

@@ -14,6 +14,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.PublicPage;
+import org.candour.web.common.WithoutCsrfFilter;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -25,6 +26,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("survey/{opened}/{secret}")
 @RequestScoped
 @PublicPage
+@WithoutCsrfFilter
 public class SurveyResource {
   @Inject SurveyService surveyService;
   @Inject TemplateRenderer templates;

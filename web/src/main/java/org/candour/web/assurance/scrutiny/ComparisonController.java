@@ -1,7 +1,6 @@
 package org.candour.web.assurance.scrutiny;
 
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -22,7 +21,6 @@ import org.candour.web.reporting.comparison.ComparisonPage;
 
 /** The pages that cover all of a scrutineer's partnerships. Anyone else gets 404. */
 @Path("scrutiny")
-@Controller
 public class ComparisonController extends AbstractComparisonController {
 
   @Inject ScrutinyAuditService scrutinyAuditService;

@@ -1,7 +1,6 @@
 package org.candour.web.assurance.scrutiny;
 
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -16,7 +15,6 @@ import org.candour.web.reporting.comparison.AbstractComparisonController;
 
 /** Lists the reviews behind a partnership's figures, and the samples drawn from them. */
 @Path("p/{partnership}/scrutiny")
-@Controller
 public class ScrutinyReviewsController extends AbstractComparisonController {
   @Inject ScrutinyService scrutinyService;
 

@@ -9,7 +9,7 @@ import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;
 
-/** Downloads the merged chronology. It renders no page, so it is not an MVC controller. */
+/** Downloads the merged chronology. */
 @Path("p/{partnership}/cases/{reference}/chronology")
 public class MergedChronologyDownload extends AbstractController {
 

@@ -15,9 +15,11 @@ import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.http.DownloadResponses;
 import org.candour.web.common.AbstractController;
+import org.candour.web.common.WithoutCsrfFilter;
 import org.jspecify.annotations.Nullable;
 
 /** Base resource that uploads and downloads the files of a case or a meeting. */
+@WithoutCsrfFilter
 public abstract class AbstractFileTransfer extends AbstractController {
   @Inject AttachmentService attachments;
   @Inject FileUploadHandler uploads;

@@ -3,9 +3,7 @@ package org.candour.web.cases.files;
 import jakarta.ws.rs.Path;
 import org.candour.application.cases.files.AttachmentTarget;
 
-/**
- * Uploads and downloads the files of a case. It renders no page, so it is not an MVC controller.
- */
+/** Uploads and downloads the files of a case. */
 @Path("p/{partnership}/cases/{reference}/files")
 public class CaseFileTransfer extends AbstractFileTransfer {
 

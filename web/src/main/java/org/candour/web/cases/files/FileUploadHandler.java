@@ -52,7 +52,7 @@ public class FileUploadHandler {
   private static final int MAX_FIELD_LENGTH = 400;
   private static final int MAX_FIELDS = 50;
 
-  private static final String TOKEN = "csrf";
+  private static final String TOKEN = CsrfCookie.FIELD;
   private static final String FILES = "files";
 
   private static final FieldError TOO_LARGE =
@@ -224,7 +224,7 @@ public class FileUploadHandler {
     return render(flow.reject(FormData.empty(), result.errors()), result);
   }
 
-  /** Renders the page here, because a streamed upload does not pass through MVC. */
+  /** Renders the page here, with the token that the streamed form held. */
   private Response render(Response rejection, UploadResult result) {
     PageModel page = (PageModel) rejection.getEntity();
     Map<String, Object> variables = new HashMap<>(page.variables());

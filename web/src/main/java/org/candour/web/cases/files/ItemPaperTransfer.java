@@ -5,10 +5,7 @@ import jakarta.ws.rs.PathParam;
 import java.util.Optional;
 import org.candour.application.cases.files.AttachmentTarget;
 
-/**
- * Uploads and downloads the papers of an agenda item. It renders no page, so it is not an MVC
- * controller.
- */
+/** Uploads and downloads the papers of an agenda item. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/business/{businessItem}/papers")
 public class ItemPaperTransfer extends AbstractFileTransfer {
 

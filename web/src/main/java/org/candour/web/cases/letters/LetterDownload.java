@@ -14,9 +14,7 @@ import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;
 
-/**
- * Downloads a letter as a Word document or PDF. It renders no page, so it is not an MVC controller.
- */
+/** Downloads a letter as a Word document or PDF. */
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/letters/{letter: national|agency|referrer}")
 public class LetterDownload extends AbstractController {

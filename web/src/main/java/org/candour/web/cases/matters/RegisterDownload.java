@@ -12,7 +12,7 @@ import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 
-/** Downloads a register as a spreadsheet. It renders no page, so it is not an MVC controller. */
+/** Downloads a register as a spreadsheet. */
 @Path("p/{partnership}/business/{register}/spreadsheet")
 public class RegisterDownload extends AbstractController {
   @Inject MatterService matterService;

@@ -41,6 +41,7 @@ import org.candour.web.common.PageModel;
 import org.candour.web.common.PublicFrame;
 import org.candour.web.common.PublicPage;
 import org.candour.web.common.Urls;
+import org.candour.web.common.WithoutCsrfFilter;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.rendering.TemplateRenderer;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -52,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("public/{partnership}/refer")
 @PublicPage
+@WithoutCsrfFilter
 public class PublicReferralResource extends AbstractController {
   @Inject PublicReferralService referrals;
   @Inject ReferralDraftService drafts;

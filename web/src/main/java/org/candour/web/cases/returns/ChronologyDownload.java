@@ -16,10 +16,7 @@ import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 
-/**
- * Downloads a chronology as a workbook with its columns and current entries. It renders no page, so
- * it is not an MVC controller.
- */
+/** Downloads a chronology as a workbook with its columns and current entries. */
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology/workbook")
 public class ChronologyDownload extends AbstractController {

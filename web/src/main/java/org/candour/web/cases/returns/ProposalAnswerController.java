@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
@@ -28,7 +27,6 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The business unit's answer to an agency that asks for more time or proposes a colleague. */
 @Path(AbstractReturnController.PATH + "/proposals/{place: \\d{1,9}}")
-@Controller
 public class ProposalAnswerController extends AbstractReturnController {
   private static final Control<String> ANSWER =
       Control.choice("answer", List.of("agree", "date", "decline"), "Select your answer");

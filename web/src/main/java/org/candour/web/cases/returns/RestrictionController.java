@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -29,7 +28,6 @@ import org.candour.web.common.form.Question;
 
 /** The form on which an agency marks answers and files of its return as restricted. */
 @Path(AbstractReturnController.PATH + "/restrict")
-@Controller
 public class RestrictionController extends AbstractReturnController {
   private static final Control<List<String>> QUESTIONS = Control.checkboxes("questions");
   private static final Control<List<String>> FILES =

@@ -1,7 +1,6 @@
 package org.candour.web.cases.returns;
 
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -37,7 +36,6 @@ import org.candour.web.people.organisations.OrganisationContactFields;
  * closing.
  */
 @Path(AbstractReturnController.PATH + "/change")
-@Controller
 public class ReturnChangeController extends AbstractReturnController {
   private static final String CONTACT = "contact";
   private static final String DATE = "date";

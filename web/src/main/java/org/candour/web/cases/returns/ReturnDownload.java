@@ -8,7 +8,7 @@ import org.candour.application.cases.returns.CaseReturns;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 
-/** Downloads a return as a PDF. It renders no page, so it is not an MVC controller. */
+/** Downloads a return as a PDF. */
 @Path(AbstractReturnController.PATH + "/download")
 public class ReturnDownload extends AbstractReturnController {
   @GET

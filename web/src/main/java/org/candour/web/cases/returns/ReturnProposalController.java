@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -28,7 +27,6 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The forms on which an agency's contact asks for more time, or proposes a colleague. */
 @Path(AbstractReturnController.PATH + "/{proposal: more-time|colleague}")
-@Controller
 public class ReturnProposalController extends AbstractReturnController {
   private static final Control<LocalDate> UNTIL =
       Control.date("until", "The date").required("Enter the date you can send it by");

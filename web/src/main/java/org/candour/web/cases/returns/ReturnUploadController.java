@@ -1,7 +1,6 @@
 package org.candour.web.cases.returns;
 
 import jakarta.inject.Inject;
-import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -33,7 +32,6 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The two pages on which an agency or the business unit uploads a return and checks it. */
 @Path(AbstractReturnController.PATH + "/upload")
-@Controller
 public class ReturnUploadController extends AbstractUploadController {
   /** About the most that an email can carry. */
   private static final int MAX_BYTES = 25 * 1024 * 1024;

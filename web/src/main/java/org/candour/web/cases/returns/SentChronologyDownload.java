@@ -11,10 +11,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 
-/**
- * Downloads the chronology submitted with an entry as a workbook. It renders no page, so it is not
- * an MVC controller.
- */
+/** Downloads the chronology submitted with an entry as a workbook. */
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology/workbook")
 public class SentChronologyDownload extends AbstractController {
 

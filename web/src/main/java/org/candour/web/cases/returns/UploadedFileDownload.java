@@ -9,7 +9,7 @@ import org.candour.application.cases.returns.ReturnView;
 import org.candour.http.DownloadResponses;
 import org.candour.web.common.PageResponses;
 
-/** Downloads a file that is being checked. It renders no page, so it is not an MVC controller. */
+/** Downloads a file that is being checked. */
 @Path(AbstractReturnController.PATH + "/upload/file")
 public class UploadedFileDownload extends AbstractUploadController {
   @GET

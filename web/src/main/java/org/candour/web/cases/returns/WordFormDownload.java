@@ -6,7 +6,7 @@ import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.returns.WordForm;
 import org.candour.http.DownloadResponses;
 
-/** Downloads a request's blank Word form. It renders no page, so it is not an MVC controller. */
+/** Downloads a request's blank Word form. */
 @Path(AbstractReturnController.PATH + "/form")
 public class WordFormDownload extends AbstractUploadController {
   @GET

@@ -43,7 +43,7 @@ public record ProblemPage(
   }
 
   /** Renders the page as an HTTP response. */
-  Response toResponse(TemplateRenderer templates) {
+  public Response toResponse(TemplateRenderer templates) {
     return Response.status(status)
         .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
         .entity(render(templates))
@@ -120,7 +120,7 @@ public record ProblemPage(
             "If you were sending a form, your browser still has your answers. Reloading sends them again."));
   }
 
-  static ProblemPage expiredForm() {
+  public static ProblemPage expiredForm() {
     return new ProblemPage(
         403,
         "This form can no longer be sent",

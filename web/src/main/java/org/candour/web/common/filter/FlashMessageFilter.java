@@ -19,7 +19,7 @@ import org.candour.web.common.PageModel;
  * message on, because the page of one task confirms the task before it.
  */
 @Provider
-@Priority(Priorities.USER + 2) // before PageModelFilter takes the page
+@Priority(Priorities.USER + 2)
 public class FlashMessageFilter implements ContainerResponseFilter {
   private static final String PARAMETER = "done";
 

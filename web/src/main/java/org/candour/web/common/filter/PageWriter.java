@@ -1,8 +1,6 @@
 package org.candour.web.common.filter;
 
 import jakarta.inject.Inject;
-import jakarta.mvc.Models;
-import jakarta.mvc.MvcContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
@@ -20,11 +18,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.candour.application.people.auth.SessionLimits;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.CsrfField;
+import org.candour.web.common.CsrfCookie;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
+import org.candour.web.common.PageModel;
 import org.candour.web.common.SessionExpiryView;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.StaleFormMerge;
@@ -37,22 +37,17 @@ import org.candour.web.common.savedforms.FormDrafts;
 import org.candour.web.common.savedforms.FormInputRestorer;
 import org.candour.web.common.savedforms.SavedForms;
 import org.candour.web.people.sandbox.note.SandboxBanner;
-import org.eclipse.krazo.engine.Viewable;
 
-/**
- * Renders a controller's Velocity template, with any saved form input for the page. It replaces
- * Krazo's writer, which scans every JAR twice for each page and then writes it a byte at a time.
- */
+/** Renders a controller's Velocity template, with any saved form input for the page. */
 @Provider
 @Produces(MediaType.WILDCARD)
-public class PageWriter implements MessageBodyWriter<Viewable> {
+public class PageWriter implements MessageBodyWriter<PageModel> {
   @Inject TemplateRenderer templates;
-  @Inject MvcContext mvc;
+
   @Inject SessionLimits limits;
   @Inject PageClock clock;
   @Inject FormInputRestorer restorer;
   @Inject FormDrafts drafts;
-  @Inject Models models;
 
   @Context
   @SuppressWarnings("NullAway.Init")
@@ -61,12 +56,12 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
   @Override
   public boolean isWriteable(
       Class<?> type, Type generic, Annotation[] annotations, MediaType media) {
-    return type == Viewable.class;
+    return type == PageModel.class;
   }
 
   @Override
   public void writeTo(
-      Viewable view,
+      PageModel view,
       Class<?> type,
       Type generic,
       Annotation[] annotations,
@@ -74,15 +69,16 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
       MultivaluedMap<String, Object> headers,
       OutputStream to)
       throws IOException {
-    Map<String, Object> model = new HashMap<>(models.asMap());
-    model.put("csrf", new CsrfField(mvc.getCsrf().getName(), mvc.getCsrf().getToken()));
+    Map<String, Object> model = new HashMap<>(view.variables());
+    Consumer<String> setCookie = cookie -> headers.add(HttpHeaders.SET_COOKIE, cookie);
+    model.put("csrf", CsrfCookie.ofThisService().field(request, setCookie));
     model.put("session", SessionExpiryView.of(request, limits, clock.sessionInstant()));
     model.put("currentDate", Optional.of(LondonTime.dayOf(clock.instant())));
     model.put("sandbox", SandboxBanner.of(request));
     FormBodyFilter.postedForm(request).ifPresent(form -> model.put("posted", form.all()));
     model.put("postedTo", SavedForms.urlOf(request));
     boolean done = DraftFilter.wasAccepted(request);
-    String page = BaselineStamper.stamp(templates.render(view.getView(), model));
+    String page = BaselineStamper.stamp(templates.render(view.template(), model));
     if (model.get(FormFlow.UNMERGED) instanceof StaleFormMerge merge) {
       page = ConflictNotice.addTo(page, request.getRequestURI(), merge, templates);
     }
@@ -92,10 +88,10 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
               page, done, Optional.ofNullable((Instant) model.get(FormFlow.LAST_SAVED)), request);
     }
     page = restorer.refill(page, request);
-    page =
-        restorer.addBackUrl(
-            page, done, request, cookie -> headers.add(HttpHeaders.SET_COOKIE, cookie));
-    headers.putSingle(HttpHeaders.CONTENT_TYPE, media.withCharset(StandardCharsets.UTF_8.name()));
+    page = restorer.addBackUrl(page, done, request, setCookie);
+    headers.putSingle(
+        HttpHeaders.CONTENT_TYPE,
+        MediaType.TEXT_HTML_TYPE.withCharset(StandardCharsets.UTF_8.name()));
     to.write(page.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.http.MultipartReader;
+import org.candour.web.common.CsrfCookie;
 
 /**
  * A posted form, parsed outside any controller so that its input can be saved or shown again.
@@ -28,7 +29,7 @@ public record RawPostedForm(String token, String title, Map<String, List<String>
   static final String FILES = "page-files";
 
   /** Hidden field holding the CSRF token. */
-  static final String TOKEN = "csrf";
+  static final String TOKEN = CsrfCookie.FIELD;
 
   private static final int MAX_FIELDS = 5_000;
 

@@ -9,7 +9,7 @@ import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;
 
-/** Downloads a report for Word or as a PDF. It renders no page, so it is not an MVC controller. */
+/** Downloads a report for Word or as a PDF. */
 public abstract class SectionedDownload extends AbstractController {
 
   /** Empty if there is no report that the user may read. */

@@ -13,7 +13,7 @@ import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;
 
-/** Downloads minutes as PDF or Word. It renders no page, so it is not an MVC controller. */
+/** Downloads minutes as PDF or Word. */
 @Path(
     "p/{partnership}/meetings/{body}/{meeting}/minutes/versions/{version: [0-9]{1,6}}/{form:"
         + " pdf|word}")

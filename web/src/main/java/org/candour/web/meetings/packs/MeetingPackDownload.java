@@ -10,7 +10,7 @@ import org.candour.application.meetings.packs.PackTarget;
 import org.candour.http.DownloadResponses;
 import org.candour.web.common.AbstractController;
 
-/** Downloads a meeting's pack as a PDF. It renders no page, so it is not an MVC controller. */
+/** Downloads a meeting's pack as a PDF. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/packs/{number: [0-9]{1,6}}/pdf")
 public class MeetingPackDownload extends AbstractController {
   @Inject PackService packs;

@@ -3,19 +3,15 @@ package org.candour.web.people.auth;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.ForbiddenException;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.stream.Collectors;
 import org.candour.http.DemoSignIns;
-import org.candour.web.common.CsrfCookie;
 import org.candour.web.common.PublicPage;
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +32,7 @@ public class DemoUsersResource {
   @POST
   @Path("token")
   @Produces(MediaType.TEXT_PLAIN)
-  public String token(
-      @FormParam("person") @Nullable String person,
-      @FormParam("csrf") @Nullable String token,
-      @Context HttpServletRequest request) {
-    if (!CsrfCookie.ofThisService().isValid(request, token)) {
-      throw new ForbiddenException();
-    }
+  public String token(@FormParam("person") @Nullable String person) {
     if (!issuer.isResolvable() || person == null) {
       throw new NotFoundException();
     }

@@ -3,8 +3,6 @@ package org.candour.web.people.auth;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.ForbiddenException;
-import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -12,13 +10,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.candour.application.people.auth.SessionLimits;
-import org.candour.http.Rejection;
-import org.candour.http.RejectionLog;
-import org.candour.web.common.CsrfCookie;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PublicPage;
 import org.candour.web.common.SessionExpiryView;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells page scripts how many seconds of the session remain, or 0 once it has ended. A GET does not
@@ -30,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public class SessionTimeoutResource {
   @Inject SessionLimits limits;
   @Inject PageClock clock;
-  @Inject RejectionLog rejections;
 
   @GET
   @Produces(MediaType.TEXT_PLAIN)
@@ -44,12 +37,7 @@ public class SessionTimeoutResource {
    */
   @POST
   @Produces(MediaType.TEXT_PLAIN)
-  public String keepAlive(
-      @FormParam("csrf") @Nullable String token, @Context HttpServletRequest request) {
-    if (!CsrfCookie.ofThisService().isValid(request, token)) {
-      rejections.recordRejection(Rejection.FORM);
-      throw new ForbiddenException();
-    }
+  public String keepAlive(@Context HttpServletRequest request) {
     return left(request);
   }
 }

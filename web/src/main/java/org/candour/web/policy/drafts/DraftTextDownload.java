@@ -13,7 +13,7 @@ import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.web.common.AbstractController;
 
-/** Downloads the draft as YAML. It renders no page, so it is not an MVC controller. */
+/** Downloads the draft as YAML. */
 @Path("p/{partnership}/policy/draft/text/file")
 public class DraftTextDownload extends AbstractController {
   @Inject DraftService draftService;

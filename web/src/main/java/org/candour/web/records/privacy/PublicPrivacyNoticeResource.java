@@ -18,7 +18,7 @@ import org.candour.web.common.PublicPage;
 import org.candour.web.common.rendering.TemplateRenderer;
 
 /**
- * Serves the privacy notice to visitors. It is not an MVC controller, because those set a cookie. A
+ * Serves the privacy notice to visitors. It renders the page itself, so that no cookie is set. A
  * partnership that is not public gets the general notice, exactly as one that does not exist.
  */
 @Path("public/{partnership}/privacy")

@@ -15,12 +15,11 @@ import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.CsrfCookie;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 
-/** Downloads a subject access bundle. It returns a file, so it is not an MVC controller. */
+/** Downloads a subject access bundle. */
 @Path("p/{partnership}/subject-access/bundle")
 public class BundleDownload extends AbstractController {
   @Inject SubjectAccessService subjectAccessService;
@@ -37,9 +36,7 @@ public class BundleDownload extends AbstractController {
   @POST
   @RateLimited(RateLimit.EXPORT)
   public Response download(FormData data) {
-    if (!CsrfCookie.ofThisService().isValid(request, data.verbatim("csrf"))) {
-      throw new jakarta.mvc.security.CsrfValidationException("invalid form token");
-    }
+
     TenantUser user = caller().user();
     require(subjectAccessService.isAllowed(user));
     SubjectAccessForm form = new SubjectAccessForm(data);

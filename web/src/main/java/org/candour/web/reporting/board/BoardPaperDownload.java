@@ -15,9 +15,7 @@ import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Downloads the overview and the review log. It renders no page, so it is not an MVC controller.
- */
+/** Downloads the overview and the review log. */
 @Path("p/{partnership}/overview/download")
 public class BoardPaperDownload extends AbstractController {
 

@@ -12,12 +12,11 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;
-import org.candour.web.common.CsrfCookie;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 
-/** Downloads the board paper with the chair's text. An MVC controller cannot return a file. */
+/** Downloads the board paper with the chair's text. */
 @Path("p/{partnership}/overview/paper/download")
 public class ChairTextDownload extends AbstractController {
   @Inject BoardOverviewService boardOverviewService;
@@ -32,9 +31,7 @@ public class ChairTextDownload extends AbstractController {
   @POST
   @Heavy
   public Response download(FormData data) {
-    if (!CsrfCookie.ofThisService().isValid(request, data.verbatim("csrf"))) {
-      throw new jakarta.mvc.security.CsrfValidationException("invalid form token");
-    }
+
     URI form = URI.create(formUrl());
     if (boardOverviewService.paperWith(user(), data.text(BoardOverviewService.CHAIR_TEXT))
         instanceof Outcome.Done<GeneratedPaper> done) {

@@ -6,10 +6,7 @@ import jakarta.ws.rs.core.Response;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 
-/**
- * Downloads the comparison as a paper or spreadsheet. It renders no page, so it is not an MVC
- * controller.
- */
+/** Downloads the comparison as a paper or spreadsheet. */
 @Path("scrutiny/paper")
 public class ComparisonDownload extends AbstractComparisonController {
 

@@ -7,10 +7,7 @@ import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 
-/**
- * Downloads a partnership's figures for a year as a spreadsheet. It renders no page, so it is not
- * an MVC controller.
- */
+/** Downloads a partnership's figures for a year as a spreadsheet. */
 @Path("p/{partnership}/spreadsheets/figures")
 public class FiguresDownload extends AbstractComparisonController {
 

@@ -10,10 +10,7 @@ import org.candour.application.reviews.actions.ActionService;
 import org.candour.http.DownloadResponses;
 import org.candour.web.common.AbstractController;
 
-/**
- * Downloads the actions across all cases as a spreadsheet. It renders no page, so it is not an MVC
- * controller.
- */
+/** Downloads the actions across all cases as a spreadsheet. */
 @Path("p/{partnership}/actions/file")
 public class ActionsDownload extends AbstractController {
   @Inject ActionService actionService;

@@ -13,7 +13,7 @@ import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;
 import org.jspecify.annotations.Nullable;
 
-/** Downloads a blank form. It renders no page, so it is not an MVC controller. */
+/** Downloads a blank form. */
 @Path("p/{partnership}/document-templates/{type}/{form}")
 public class DocumentTemplateDownload extends AbstractController {
   @Inject DocumentService documentService;

@@ -14,10 +14,7 @@ import org.candour.web.common.AbstractController;
 import org.candour.web.common.PublicPage;
 import org.candour.web.common.rendering.TemplateRenderer;
 
-/**
- * Serves a partnership's public page. It is not an MVC controller, because those set a cookie for
- * their forms.
- */
+/** Serves a partnership's public page. It renders the page itself, so that no cookie is set. */
 @Path("public/{partnership}")
 @PublicPage
 public class PublicSiteResource extends AbstractController {

@@ -10,9 +10,7 @@ import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.web.common.AbstractController;
 
-/**
- * Serves the letterhead's logo for the preview. It renders no page, so it is not an MVC controller.
- */
+/** Serves the letterhead's logo for the preview. */
 @Path("p/{partnership}/letterhead/logo")
 public class LogoDownload extends AbstractController {
 

@@ -17,10 +17,7 @@ import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 
-/**
- * Downloads the case list and the deadline list as spreadsheets. It renders no page, so it is not
- * an MVC controller.
- */
+/** Downloads the case list and the deadline list as spreadsheets. */
 @Path("p/{partnership}/spreadsheets")
 public class ListDownloads extends AbstractController {
   @Inject ListService listService;

@@ -2,7 +2,6 @@ package org.candour.web.common.filter;
 
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
-import jakarta.mvc.Models;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -14,36 +13,30 @@ import org.candour.application.reviews.actions.ActionService;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageModel;
-import org.eclipse.krazo.engine.Viewable;
 
 /**
- * Hands a {@link PageModel} to Jakarta MVC. It makes the view itself, because Krazo does so only
- * for a class that declares {@code @Controller}, and not for one that inherits it.
+ * Leaves out of an agency contact's menu what holds nothing for them. Most only answer requests.
  */
 @Provider
 @Priority(Priorities.USER)
-public class PageModelFilter implements ContainerResponseFilter {
-  @Inject Models models;
+public class ContactMenuFilter implements ContainerResponseFilter {
   @Inject ActionService actionService;
   @Inject LearningService learningService;
 
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-    if (response.getEntity() instanceof PageModel page) {
-      putModels(page);
-      response.setEntity(new Viewable(page.template()));
+    if (response.getEntity() instanceof PageModel model) {
+      response.setEntity(withOwnMenu(model));
     }
   }
 
-  /** Gives the page's variables to its template, with the menu that suits the user. */
-  public void putModels(PageModel page) {
-    page.variables().forEach(models::put);
-    if (page.variables().get("page") instanceof Page layout && !layout.menu().isEmpty()) {
-      layout.contact().ifPresent(user -> models.put("page", withoutEmptyItems(layout, user)));
-    }
+  /** Returns the page with the menu that suits its user. */
+  public PageModel withOwnMenu(PageModel model) {
+    return model.variables().get("page") instanceof Page layout && !layout.menu().isEmpty()
+        ? layout.contact().map(user -> model.with(withoutEmptyItems(layout, user))).orElse(model)
+        : model;
   }
 
-  /** Most agency contacts only answer requests, so their menu omits what holds nothing for them. */
   private Page withoutEmptyItems(Page layout, TenantUser contact) {
     Page page =
         actionService.hasAny(contact) ? layout : layout.withoutMenuItem(MenuSection.ACTIONS);
