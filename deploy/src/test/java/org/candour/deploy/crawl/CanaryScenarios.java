@@ -210,7 +210,7 @@ record CanaryScenarios(DemoUsers users) {
     dudley
         .disclosures()
         .restrict(
-            Set.of(ENDORSER, GRANTED),
+            Set.of(GRANTED),
             Canary.NARRATIVE,
             Canary.REPORT_TEXT,
             Canary.REFERRAL_FILE,
@@ -419,8 +419,8 @@ record CanaryScenarios(DemoUsers users) {
 
   /**
    * Two reviews in one partnership. One has a reviewer who replaced another; the reviewers of the
-   * second review must see nothing of the first, and its own reviewer nothing of a later review in
-   * the same case.
+   * second review must see nothing of the first, and its own reviewer only the referral of a later
+   * review in the same case.
    */
   CanaryCase withReviewers() {
     String partnership = openPartnership();
@@ -462,12 +462,21 @@ record CanaryScenarios(DemoUsers users) {
     subject.onCase(
         Role.FAMILY_CONTACT,
         "{'do': 'record-contact', 'review': 'review-1', 'step': 'family-invited', 'member': 'relative-1', 'outcome': 'done', 'note': '$CONTACT_STEP_NOTE'}");
+    openOtherReview(subject);
+    subject.remember("review", "review-2");
+    return subject;
+  }
+
+  /** Its referral belongs to the case, but what it records is for its own readers. */
+  private static void openOtherReview(CanaryCase subject) {
     subject.onCase(
         UNIT,
         "{'do': 'open-review', 'type': 'death-notice', 'agency': 'police-force', 'facts':"
             + " {'looked-after': true}, 'answers': {'what-happened': '$OTHER_REVIEW_NARRATIVE'}}");
-    subject.remember("review", "review-2");
-    return subject;
+    subject.onCase(
+        UNIT,
+        "{'do': 'agree-actions', 'review': 'review-2', 'recommends':"
+            + " '$OTHER_REVIEW_RECOMMENDATION', 'actions': []}");
   }
 
   private static void decideOnReview(CanaryCase subject) {
@@ -596,10 +605,7 @@ record CanaryScenarios(DemoUsers users) {
             + " '$BLIND_RECOMMENDATION', 'actions': [{'what': '$BLIND_ACTION', 'agency':"
             + " 'police-force', 'by': '%s'}]}",
         day(30));
-    sandbox.onCase(
-        UNIT,
-        "{'do': 'open-review', 'type': 'death-notice', 'agency': 'police-force', 'facts':"
-            + " {'looked-after': true}, 'answers': {'what-happened': '$OTHER_REVIEW_NARRATIVE'}}");
+    openOtherReview(sandbox);
     publishAndWithdraw(sandbox);
     sandbox.remember("review", "review-2");
     sandbox.remember("step", "second-view");
