@@ -22,7 +22,7 @@ class AccessIT extends BrowserTest {
             "rapid-review",
             "county-council",
             BrowserUser.weekdaysAgo(5),
-            Map.of("child-name", "Child Juniper", "panel-notified", "yes", "abuse", "suspected"));
+            Map.of("child-name", "Child Juniper", "abuse", "suspected"));
     v.signInAs("Amara Cole");
     page.navigate(aCase);
     assertTrue(page.url().endsWith("/declare"), page.url());

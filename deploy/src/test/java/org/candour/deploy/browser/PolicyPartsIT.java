@@ -26,6 +26,8 @@ class PolicyPartsIT extends BrowserTest {
     assertAccessible(page);
     page.locator(".app-join a").last().click();
     assertAccessible(page);
+    v.answer("type", "TASK");
+    v.press("Continue");
     v.answer("name", "Thank the agencies");
     v.answer("who", "partnership-manager");
     v.press("Save");
