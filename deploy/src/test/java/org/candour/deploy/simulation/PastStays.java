@@ -17,6 +17,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
@@ -77,8 +78,7 @@ final class PastStays implements Observer {
     }
     List<JournalEvent> since =
         journal.stream().skip(before.entries()).map(JournalEntry::event).toList();
-    if (since.stream()
-        .anyMatch(event -> PUT_RIGHT.stream().anyMatch(kind -> kind.isInstance(event)))) {
+    if (since.stream().anyMatch(PastStays::putsRight)) {
       return;
     }
     String after =
@@ -99,11 +99,27 @@ final class PastStays implements Observer {
         changes.add(after + done + " was " + was + ", and is " + is);
       }
     }
-    if (!sentBack) {
+    if (!sentBack && !takesInCorrection(journal.subList(0, before.entries()), since)) {
       before.reportDates().stream()
           .filter(date -> !now.reportDates().contains(date))
           .forEach(date -> changes.add(after + "the report no longer has " + date));
     }
+  }
+
+  private static boolean putsRight(JournalEvent event) {
+    return PUT_RIGHT.stream().anyMatch(kind -> kind.isInstance(event));
+  }
+
+  /** A report that is with its signer is fixed, so a correction shows only in its next version. */
+  private static boolean takesInCorrection(List<JournalEntry> earlier, List<JournalEvent> since) {
+    boolean submitted = false;
+    boolean corrected = false;
+    for (JournalEntry entry : earlier) {
+      boolean submission = entry.event() instanceof ReportEvent.ReportSubmitted;
+      submitted |= submission;
+      corrected = !submission && (corrected || putsRight(entry.event()));
+    }
+    return submitted && corrected && since.stream().anyMatch(ReportEvent.class::isInstance);
   }
 
   /** A step that is done for each person, agency, action or period shows only its latest turn. */
