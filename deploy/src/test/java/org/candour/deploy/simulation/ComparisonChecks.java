@@ -116,6 +116,14 @@ record ComparisonChecks(World world, Reading reading) {
                   .reviews(Measure.OPEN)
                   .filter(review -> review.isOverdueOn(reading.end()))
                   .count());
+      case "Under way and overdue" ->
+          reading.expectEqual(
+              heading,
+              shown,
+              reading
+                  .reviews(Measure.REVIEWS_UNDER_WAY)
+                  .filter(review -> review.missedBy(reading.end()).isPresent())
+                  .count());
       case "Own limit" ->
           reading.expectLimit(shown, Measure.REFERRALS, Measure.ON_TIME, Measure.LATE);
       default ->

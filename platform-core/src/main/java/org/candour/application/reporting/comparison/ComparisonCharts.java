@@ -265,6 +265,12 @@ record ComparisonCharts(Comparison comparison) {
         Stream.concat(
                 measures.stream().map(Column::of),
                 Stream.of(
+                    new Column(
+                        "Under way and overdue",
+                        each ->
+                            each.shows(Measure.REVIEWS_UNDER_WAY)
+                                ? Long.toString(each.fullReviewsPastDate())
+                                : PartnershipFigures.HIDDEN),
                     Column.daysTo("conclude", Measure.REVIEWS_CONCLUDED),
                     Column.daysTo("publish", Measure.REVIEWS_PUBLISHED)))
             .toList(),

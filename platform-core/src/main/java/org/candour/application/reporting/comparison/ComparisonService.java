@@ -191,11 +191,13 @@ public record ComparisonService(QueryRunner queries) {
     request.accessLog().logComparison(caller);
     ReviewSummaryQuery query = new ReviewSummaryQuery(request);
     ReviewSummaries summaries = query.readSince(since);
+    Figures figures = Figures.of(caller.framework(), summaries, period);
     return new PartnershipFigures(
         caller,
-        Figures.of(caller.framework(), summaries, period),
+        figures,
         summaries,
-        query.isAuditingBlind());
+        query.isAuditingBlind(),
+        figures.fullReviewsPastDate(request.data()));
   }
 
   /**

@@ -29,9 +29,14 @@ import org.candour.engine.summary.ReviewSummary;
  * One partnership's {@link Figures} in a comparison, with what the reader may see of their rows.
  *
  * @param blind whether outcomes are hidden, because the reader is auditing decisions blind
+ * @param pastDate the full reviews that were under way at the end, and had missed their date
  */
 public record PartnershipFigures(
-    Caller caller, Figures figures, ReviewSummaries summaries, boolean blind) {
+    Caller caller,
+    Figures figures,
+    ReviewSummaries summaries,
+    boolean blind,
+    Set<ReviewSummary> pastDate) {
 
   static final String HIDDEN = "Hidden";
 
@@ -52,7 +57,7 @@ public record PartnershipFigures(
   }
 
   public PartnershipFigures only(Predicate<ReviewSummary> wanted) {
-    return new PartnershipFigures(caller, figures.only(wanted), summaries, blind);
+    return new PartnershipFigures(caller, figures.only(wanted), summaries, blind, pastDate);
   }
 
   public PartnershipFigures ofType(String concept) {
@@ -127,6 +132,12 @@ public record PartnershipFigures(
 
   public int count(Measure measure) {
     return rows(measure).size();
+  }
+
+  long fullReviewsPastDate() {
+    return rows(Measure.REVIEWS_UNDER_WAY).stream()
+        .filter(row -> pastDate.contains(row.review()))
+        .count();
   }
 
   public String text(Measure measure) {

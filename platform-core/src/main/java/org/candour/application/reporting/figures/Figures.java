@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.request.PartnershipData;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PeriodReportTemplate;
@@ -179,6 +180,14 @@ public record Figures(
     groups.put(
         "Closed while overdue", unmet.only(review -> !review.isRunning()).rows(Measure.LATE));
     return groups;
+  }
+
+  /** Returns the full reviews that were under way, and had missed the date set for completion. */
+  public Set<ReviewSummary> fullReviewsPastDate(PartnershipData data) {
+    return rows(Measure.REVIEWS_UNDER_WAY).stream()
+        .map(CountedRow::review)
+        .filter(review -> FullReviews.due(review, data).filter(day::isAfter).isPresent())
+        .collect(Collectors.toSet());
   }
 
   /** A case is passed on once, however many reviews it has. */

@@ -145,11 +145,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
                 List.of(row),
                 PolicyWords.kind(row.review()),
                 ReportPeriod.monthOf(FullReviews.begun(row.review()))));
-    long late =
-        rows.stream()
-            .flatMap(row -> FullReviews.due(row.review(), draft.request.data()).stream())
-            .filter(draft.asAt()::isAfter)
-            .count();
+    int late = figures.fullReviewsPastDate(draft.request.data()).size();
     return table.list(
         Headlines.onDay(draft.asAt())
             + Headlines.were(rows.size(), "review")

@@ -110,7 +110,11 @@ class ComparisonTest {
       List<ReviewSummary> rows, Years years, ReviewSummaries.Access access) {
     ReviewSummaries summaries = new ReviewSummaries(TODAY, rows, row -> access);
     return new PartnershipFigures(
-        CALLER, Figures.of(Northshire.FIRST, summaries, years.period()), summaries, false);
+        CALLER,
+        Figures.of(Northshire.FIRST, summaries, years.period()),
+        summaries,
+        false,
+        Set.of());
   }
 
   private static List<Chart> charts(Years years, PartnershipFigures... all) {
@@ -215,7 +219,7 @@ class ComparisonTest {
 
     assertThat(all.inCategory("learning review").count(Measure.REVIEWS_PUBLISHED)).isEqualTo(2);
     assertThat(
-            new PartnershipFigures(CALLER, all.figures(), all.summaries(), true)
+            new PartnershipFigures(CALLER, all.figures(), all.summaries(), true, Set.of())
                 .inCategory("learning review")
                 .count(Measure.REFERRALS))
         .isZero();
