@@ -35,6 +35,7 @@ import org.candour.domain.body.AgendaItem;
 import org.candour.domain.journal.BusinessEvent.ItemChanged;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -88,7 +89,9 @@ record PackContent(
         .findFirst()
         .map(
             reviewStatus -> {
-              List<PackedPart> parts = parts(request, opened, view, reviewStatus, "", made);
+              // The page of a pack that is still being made shows none of them.
+              List<PackedPart> parts =
+                  new LazyList<>(() -> parts(request, opened, view, reviewStatus, "", made));
               Review only = review(request, opened, review, Optional.empty(), parts, made);
               return new PackContent(
                   request.caller(),
@@ -109,10 +112,10 @@ record PackContent(
       Optional<String> decision,
       List<PackedPart> parts,
       Instant made) {
-    List<PackedPart> inFull = parts.stream().filter(PackedPart::isQuotable).toList();
     return new Review(
         parts,
         () -> {
+          List<PackedPart> inFull = parts.stream().filter(PackedPart::isQuotable).toList();
           CaseView then = new CaseViewBuilder(request).ofCase(opened, Optional.of(made));
           return then.assessment()
               .review(review)

@@ -49,6 +49,9 @@ record PackViewBuilder(
   /** Returns the view and logs the access in each case shown. */
   PackView viewAndLog() {
     PackView view = view();
+    if (view.parts().isEmpty()) {
+      return view;
+    }
     Set<String> cases = new HashSet<>();
     Set<String> shown = new HashSet<>();
     view.parts().stream().filter(Part::shown).forEach(part -> shown.add(part.key()));
