@@ -138,7 +138,7 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
   private static String withCases(String rows) {
     return "select d.*, c.reference, c.about from ("
         + rows
-        + ") d left join review_case c on c.partnership = d.partnership and c.id = d.subject"
+        + ") d left join review_case c force index (primary) on c.partnership = d.partnership and c.id = d.subject"
         + " order by d.due_at, d.subject, d.line";
   }
 

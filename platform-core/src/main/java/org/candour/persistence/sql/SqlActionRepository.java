@@ -38,7 +38,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
 
   private static final String SELECT = "select a.*, a.review, a.version, a.entries, c.reference, ";
   private static final String CASE =
-      " straight_join review_case c on c.partnership = a.partnership and c.id = a.case_id";
+      " straight_join review_case c force index (primary) on c.partnership = a.partnership and c.id = a.case_id";
 
   @Override
   public void replace(PartnershipId partnership, String caseId, List<ActionRow> rows) {

@@ -147,7 +147,7 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
     List<Line> lines =
         sql.query(
             "select 'party' as kind, party as name, cast(valid_until as datetime(6)) as at_moment"
-                + " from case_party"
+                + " from case_party force index (primary)"
                 + WHERE_CASE
                 + " union all select 'excluded', person, null from case_exclusion"
                 + WHERE_CASE

@@ -27,7 +27,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
   public List<CaseRow> marked(PartnershipId partnership, String mark) {
     return sql.query(
         "select c.* from case_party q force index (case_party_party) straight_join review_case c"
-            + " on c.partnership = q.partnership and c.id = q.case_id"
+            + " force index (primary) on c.partnership = q.partnership and c.id = q.case_id"
             + " where q.partnership = ? and q.party = ? order by q.case_id",
         SqlCaseRepository::row,
         List.of(partnership, mark));
@@ -109,7 +109,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     tasks.forEach(task -> values.addAll(List.of(task.subject(), task.sequence())));
     return sql.queryOne(
-        "select min(recorded) from journal_entry where partnership = ? and ("
+        "select min(recorded) from journal_entry force index (primary) where partnership = ? and ("
             + String.join(" or ", Collections.nCopies(tasks.size(), "(subject = ? and place = ?)"))
             + ")",
         row -> SqlTimestamps.read(row, 1),

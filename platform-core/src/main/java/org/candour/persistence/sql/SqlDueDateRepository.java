@@ -77,7 +77,7 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
 
   private List<Line> lines(PartnershipId partnership, List<String> subjects, String order) {
     return sql.query(
-        "select line, review, rule, step, owes, rung, occurrence, due_at, state from due"
+        "select line, review, rule, step, owes, rung, occurrence, due_at, state from due force index (primary)"
             + " where partnership = ? and subject in ("
             + Sql.placeholders(subjects)
             + ") order by "

@@ -40,13 +40,15 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
 
   private static Probe probe(HomeList list) {
     return switch (list) {
-      case EXCLUSIONS -> new Probe("case_exclusion", "person = ?");
-      case ACCESS_REQUESTS -> new Probe("case_request", "true");
-      case PUBLIC_REFERRALS -> new Probe("public_referral", "state = 'WAITING'");
-      case SUBMITTED_DRAFTS -> new Probe("draft", "state = 'sent'");
+      case EXCLUSIONS ->
+          new Probe("case_exclusion force index (case_exclusion_person)", "person = ?");
+      case ACCESS_REQUESTS -> new Probe("case_request force index (primary)", "true");
+      case PUBLIC_REFERRALS ->
+          new Probe("public_referral force index (public_referral_state)", "state = 'WAITING'");
+      case SUBMITTED_DRAFTS -> new Probe("draft force index (primary)", "state = 'sent'");
       case RETURNED_DRAFTS ->
           new Probe(
-              "draft d",
+              "draft d force index (primary)",
               "state = 'open' and (select 1 from draft_revision r where r.partnership = d.partnership"
                   + " and r.draft = d.id and r.kind = 'sent' limit 1) = 1");
       case DISCLOSURE_TASKS -> new Probe("disclosure_task", "person in ('', ?)");
@@ -55,9 +57,10 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
           new Probe("to_confirm force index (to_confirm_waits)", "waits = true");
       case OPEN_ACTIONS ->
           new Probe("case_action force index (case_action_state)", SqlActionRepository.OUTSTANDING);
-      case IMPORTED_HISTORY -> new Probe("past_review", "true");
-      case MINUTES -> new Probe("minutes_turn", "person = ?");
-      case RETURN_APPROVALS -> new Probe("return_word", "(writer = ? or manager = ?)");
+      case IMPORTED_HISTORY -> new Probe("past_review force index (past_review_counted)", "true");
+      case MINUTES -> new Probe("minutes_turn force index (minutes_turn_person)", "person = ?");
+      case RETURN_APPROVALS ->
+          new Probe("return_word force index (primary)", "(writer = ? or manager = ?)");
       case LOST_PERIODS -> new Probe("lost_period", "completed_at is null");
       case SETUP_TASKS -> new Probe("begun_with", "true");
       case FAILED_MESSAGES -> new Probe("outbox force index (outbox_state)", "state = 'failed'");

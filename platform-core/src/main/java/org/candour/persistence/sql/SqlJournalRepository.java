@@ -34,7 +34,7 @@ public final class SqlJournalRepository implements JournalRepository {
           + " e.previous_hash, e.hash";
   private static final String ENTRIES =
       ENTRY_COLUMNS
-          + " from subject s join journal_entry e"
+          + " from subject s join journal_entry e force index (primary)"
           + " on e.partnership = s.partnership and e.subject = s.id where s.partnership = ? and ";
 
   private static final String VALUES =

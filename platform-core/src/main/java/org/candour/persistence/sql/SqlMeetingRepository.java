@@ -143,7 +143,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
     }
     return sql.query(
         "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i force index (meeting_item_case)"
-            + " straight_join meeting m on m.partnership = i.partnership and m.body = i.body"
+            + " straight_join meeting m force index (primary) on m.partnership = i.partnership and m.body = i.body"
             + " and m.meeting = i.meeting where i.partnership = ? and i.case_id = ?"
             + " order by i.body, i.meeting, i.item",
         row -> new CaseMeetingRow(meeting(row, "meeting_state"), item(row)),
@@ -157,7 +157,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
     }
     return sql.query(
         "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i force index (meeting_item_case)"
-            + " straight_join meeting m on m.partnership = i.partnership and m.body = i.body"
+            + " straight_join meeting m force index (primary) on m.partnership = i.partnership and m.body = i.body"
             + " and m.meeting = i.meeting where i.partnership = ? and i.case_id in ("
             + Sql.placeholders(caseIds)
             + ") order by m.starts_at",

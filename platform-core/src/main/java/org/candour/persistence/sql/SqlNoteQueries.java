@@ -24,8 +24,8 @@ public record SqlNoteQueries(Sql sql) {
     String open = new CaseAccessSql(partnership, scope).and("n.subject", values);
     values.add(maximum);
     return sql.query(
-        "select n.*, c.reference from own_note n join review_case c"
-            + " on c.partnership = n.partnership and c.id = n.subject"
+        "select n.*, c.reference from own_note n straight_join review_case c"
+            + " force index (primary) on c.partnership = n.partnership and c.id = n.subject"
             + " where n.partnership = ? and n.person = ? and n.due_on is not null and n.done = 0"
             + open
             + " order by n.due_on, n.subject, n.about limit ?",

@@ -24,7 +24,7 @@ import org.candour.persistence.jpa.SqlTimestamps;
  */
 public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   static final String CASE_OF_ROW =
-      " straight_join review_case c on c.partnership = r.partnership and c.id = r.subject";
+      " straight_join review_case c force index (primary) on c.partnership = r.partnership and c.id = r.subject";
 
   @Override
   public void replaceReviews(

@@ -31,8 +31,8 @@ public record SqlReminderRepository(Sql sql) implements ReminderRepository {
     return sql.query(
         "select d.subject, d.review, d.rule, d.step, d.owes, d.rung, d.occurrence, d.due_at,"
             + " d.state, p.review_type from due d force index (due_moment)"
-            + " straight_join review_case c on c.partnership = d.partnership and c.id = d.subject"
-            + " left join review_progress p on p.partnership = d.partnership"
+            + " straight_join review_case c force index (primary) on c.partnership = d.partnership and c.id = d.subject"
+            + " left join review_progress p force index (primary) on p.partnership = d.partnership"
             + " and p.subject = d.subject and p.review = d.review and p.case_tag = c.tag"
             + " where d.partnership = ? and d.due_at >= ? and d.due_at < ? and d.state <> ?"
             + " order by d.due_at, d.subject, d.line",

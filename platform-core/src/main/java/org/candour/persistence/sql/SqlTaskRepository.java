@@ -102,7 +102,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   boolean derive(PartnershipId partnership, String caseId, List<Task> tasks) {
     List<Task> stored =
         sql.query(
-            SELECT + " from open_task r where partnership = ? and subject = ?",
+            SELECT
+                + " from open_task r force index (primary) where partnership = ? and subject = ?",
             TaskColumns::task,
             List.of(partnership, caseId));
     Set<String> wanted = tasks.stream().map(Task::code).collect(Collectors.toSet());
@@ -175,7 +176,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     return sql
         .query(
             SELECT
-                + " from open_task r where partnership = ? and subject in ("
+                + " from open_task r force index (primary) where partnership = ? and subject in ("
                 + Sql.placeholders(caseIds)
                 + ")",
             row -> Map.entry(row.getString("subject"), TaskColumns.task(row)),

@@ -153,9 +153,10 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
 
   @Override
   public List<End> ends(PartnershipId partnership) {
+    // Grouping by the whole start of the index lets the server skip to the end of each journal.
     return sql.query(
         "select e.subject, e.place, e.hash from (select subject, max(place) as place"
-            + " from journal_entry force index (journal_entry_hash) where partnership = ? group by subject) m"
+            + " from journal_entry force index (journal_entry_hash) where partnership = ? group by partnership, subject) m"
             + " straight_join journal_entry e force index (journal_entry_hash) on e.subject = m.subject and e.place = m.place"
             + " where e.partnership = ? order by m.subject",
         row -> new End(row.getString(1), row.getLong(2), ByteString.of(row.getBytes(3))),
@@ -170,8 +171,8 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
     }
     String each = Sql.placeholders(subjects);
     sql.query(
-            "select subject, place, previous_hash, hash from journal_entry where partnership = ?"
-                + " and subject in ("
+            "select subject, place, previous_hash, hash from journal_entry force index (primary)"
+                + " where partnership = ? and subject in ("
                 + each
                 + ") order by subject, place",
             row ->
