@@ -71,23 +71,34 @@ public record StepRow(
         actions.url().orElse(""),
         owner(view, status, open),
         first.map(DeadlineView::day).orElse(""),
-        isBeingSent(view, review, status)
-            ? new Badge(Badge.Look.TRACK, "Being sent")
-            : badge(status, first, now),
+        pending(view, review, status).orElseGet(() -> badge(status, first, now)),
         actions.others(),
         DeadlineView.merge(open.stream().map(due -> DeadlineView.of(due, now)).toList()),
         status.waitsFor().stream().map(Reason::message).toList());
   }
 
-  private static boolean isBeingSent(CaseView view, ReviewStatus review, StepStatus status) {
-    return view.tasks().stream()
-        .map(VisibleTask::task)
-        .anyMatch(
+  /** Returns what a step's tasks say that its own state does not. */
+  private static Optional<Badge> pending(CaseView view, ReviewStatus review, StepStatus status) {
+    List<Task> tasks =
+        view.tasks().stream()
+            .map(VisibleTask::task)
+            .filter(
+                task ->
+                    task.review().equals(review.review()) && task.step().equals(status.step().id()))
+            .toList();
+    if (status.isDone()
+        && status.step().signsOffDocument()
+        && tasks.stream()
+            .anyMatch(
+                task -> task.kind() == Task.Kind.APPROVE || task.kind() == Task.Kind.RECHECK)) {
+      return Optional.of(new Badge(Badge.Look.RISK, "Later version waiting"));
+    }
+    return tasks.stream()
+        .filter(
             task ->
-                task.kind() == Task.Kind.CHECK_DELIVERY
-                    && task.isAhead(view.assessment().about())
-                    && task.review().equals(review.review())
-                    && task.step().equals(status.step().id()));
+                task.kind() == Task.Kind.CHECK_DELIVERY && task.isAhead(view.assessment().about()))
+        .findFirst()
+        .map(task -> new Badge(Badge.Look.TRACK, "Being sent"));
   }
 
   private static String owner(CaseView view, StepStatus status, List<StepDeadline> open) {

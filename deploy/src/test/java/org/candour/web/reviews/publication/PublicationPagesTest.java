@@ -27,6 +27,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.http.PublicUrl;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseNotices;
+import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.CheckboxOptions;
@@ -141,6 +142,23 @@ class PublicationPagesTest {
         .contains(review.reference)
         .containsSubsequence(
             "Your privacy notice is not complete", "/privacy/edit\"", "Turn on the public page");
+  }
+
+  @Test
+  void a_sign_off_is_not_called_completed_while_a_later_version_waits() {
+    review.signedOff("Child A", "whole");
+    review.attachReport("Child B");
+
+    assertThat(
+            new CasePageFactory(review.view("mo").caseView())
+                .steps()
+                .reviews()
+                .get(0)
+                .steps()
+                .current())
+        .extracting(row -> row.badge().text())
+        .contains("Later version waiting")
+        .doesNotContain("Completed");
   }
 
   @Test
