@@ -121,7 +121,7 @@ class ProgressRepositoryTest {
 
     questions.put("TaskRepository.dependingOnPeople", List.of());
     questions.put("TaskRepository.uncheckedSince", List.of(NOW.plusSeconds(60)));
-    questions.put("TaskRepository.ofCases", List.of(List.of(id)));
+    questions.put("TaskRepository.ofCases", List.of(List.of(id), Set.of()));
     questions.put("TaskRepository.undated", List.of(OWNER, true, Optional.of(NOW), 5));
     questions.put("TaskRepository.dated", List.of(OWNER, DueFilter.all(), NOW, 1));
     questions.put("TaskRepository.countDated", List.of(OWNER, DueFilter.all(), NOW, 5L));
@@ -144,7 +144,8 @@ class ProgressRepositoryTest {
     fill(db, id);
 
     List<ReviewItem> reviews = ask(db, progress -> progress.ofCases(db.here(), OWNER, List.of(id)));
-    List<Task> tasks = tasks(db, stored -> stored.ofCases(db.here(), List.of(id))).get(id);
+    List<Task> tasks =
+        tasks(db, stored -> stored.ofCases(db.here(), List.of(id), Set.of())).get(id);
 
     assertThat(reviews).extracting(ReviewItem::row).containsExactly(REVIEW);
     assertThat(tasks).containsExactlyInAnyOrderElementsOf(TASKS);

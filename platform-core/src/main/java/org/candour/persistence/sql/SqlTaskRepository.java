@@ -169,7 +169,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   }
 
   @Override
-  public Map<String, List<Task>> ofCases(PartnershipId partnership, List<String> caseIds) {
+  public Map<String, List<Task>> ofCases(
+      PartnershipId partnership, List<String> caseIds, Set<String> steps) {
     if (caseIds.isEmpty()) {
       return Map.of();
     }
@@ -178,9 +179,9 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
             SELECT
                 + " from open_task r force index (primary) where partnership = ? and subject in ("
                 + Sql.placeholders(caseIds)
-                + ")",
+                + (steps.isEmpty() ? ")" : ") and step in (" + Sql.placeholders(steps) + ")"),
             row -> Map.entry(row.getString("subject"), TaskColumns.task(row)),
-            List.of(partnership, caseIds))
+            List.of(partnership, caseIds, steps))
         .stream()
         .collect(
             Collectors.groupingBy(

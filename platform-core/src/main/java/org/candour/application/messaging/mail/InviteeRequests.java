@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.store.CaseRow;
@@ -46,7 +47,7 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
   private Stream<Request> outstanding() {
     TaskRepository tasks = context.repository(TaskRepository.class);
     return tasks
-        .ofCases(context.partnership(), tasks.dependingOnPeople(context.partnership()))
+        .ofCases(context.partnership(), tasks.dependingOnPeople(context.partnership()), Set.of())
         .entrySet()
         .stream()
         .flatMap(

@@ -22,6 +22,7 @@ import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
@@ -110,9 +111,15 @@ final class WaitingItems {
 
   /** Returns the decisions that can be made now in some records, most urgent first. */
   List<Decision> decisionsIn(Predicate<ReviewSummary> wanted) {
+    List<ReviewType> types =
+        framework.pathways().stream()
+            .filter(type -> wantedSteps(type).findAny().isPresent())
+            .toList();
+    Set<String> typeIds = types.stream().map(ReviewType::id).collect(Collectors.toSet());
     Map<SummaryRepository.ReviewKey, ReviewSummary> open =
         summaries.includingConflicts().stream()
             .filter(row -> !row.imported() && row.isRunning() && wanted.test(row))
+            .filter(row -> typeIds.contains(row.type()))
             .collect(
                 Collectors.toMap(
                     row -> new SummaryRepository.ReviewKey(row.subject(), row.review()),
@@ -120,7 +127,15 @@ final class WaitingItems {
     List<String> cases =
         open.keySet().stream().map(SummaryRepository.ReviewKey::caseId).distinct().toList();
     Map<String, List<Task>> tasks =
-        request.repository(TaskRepository.class).ofCases(request.partnership(), cases);
+        request
+            .repository(TaskRepository.class)
+            .ofCases(
+                request.partnership(),
+                cases,
+                types.stream()
+                    .flatMap(this::wantedSteps)
+                    .map(Step::id)
+                    .collect(Collectors.toSet()));
     record Waiting(ReviewSummary review, Task task) {}
     return open.values().stream()
         .flatMap(
@@ -144,9 +159,14 @@ final class WaitingItems {
   private Optional<Decision> decision(ReviewSummary review, Task task) {
     return framework
         .pathway(review.type())
-        .flatMap(type -> type.step(task.step()))
-        .filter(step -> !(step instanceof Step.Obligation) && isWanted.test(step.owner()))
+        .flatMap(
+            type -> wantedSteps(type).filter(step -> step.id().equals(task.step())).findFirst())
         .map(step -> new Decision(review, step, task.lastDay()));
+  }
+
+  private Stream<Step> wantedSteps(ReviewType type) {
+    return type.steps().stream()
+        .filter(step -> !(step instanceof Step.Obligation) && isWanted.test(step.owner()));
   }
 
   /** Returns the partnership's overdue actions as one item. */

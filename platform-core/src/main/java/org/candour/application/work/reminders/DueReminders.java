@@ -87,7 +87,8 @@ record DueReminders(
         requests,
         context
             .repository(TaskRepository.class)
-            .ofCases(partnership, deadlines.stream().map(Due::caseId).distinct().toList()),
+            .ofCases(
+                partnership, deadlines.stream().map(Due::caseId).distinct().toList(), Set.of()),
         repository.access(partnership, caseIds));
   }
 

@@ -235,8 +235,16 @@ public record WorkListQueries(RequestContext request) {
   /** Returns who may have to take a step: its owner, or the party that settles a disagreement. */
   private static Stream<Owner> stepOwners(Framework framework) {
     return Stream.concat(
-        framework.pathways().stream().flatMap(type -> type.steps().stream()).map(Step::owner),
+        framework.pathways().stream().flatMap(type -> owners(type).distinct().stream()),
         framework.escalationPaths().values().stream().flatMap(EscalationPath::owners));
+  }
+
+  private record StepOwners(List<Owner> distinct) {}
+
+  private static StepOwners owners(ReviewType type) {
+    return type.derivedFromSteps(
+        StepOwners.class,
+        () -> new StepOwners(type.steps().stream().map(Step::owner).distinct().toList()));
   }
 
   /** Returns the owners of recurring duties and meetings outside any review. */

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.DueFilter;
 import org.candour.domain.tenancy.PartnershipId;
@@ -36,8 +37,13 @@ public interface TaskRepository {
   /** Records that the case's tasks suit the people who were appointed at this instant. */
   void markChecked(PartnershipId partnership, String caseId, Instant at);
 
-  /** Returns all the tasks of the given cases by case id, without checking access. */
-  Map<String, List<Task>> ofCases(PartnershipId partnership, List<String> caseIds);
+  /**
+   * Returns the tasks of the given cases by case id, without checking access.
+   *
+   * @param steps the ids of the steps whose tasks are wanted; empty for all tasks
+   */
+  Map<String, List<Task>> ofCases(
+      PartnershipId partnership, List<String> caseIds, Set<String> steps);
 
   /**
    * Returns the scope's own current tasks that are due within the filter's dates, soonest first.
