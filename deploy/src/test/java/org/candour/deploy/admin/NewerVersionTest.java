@@ -79,14 +79,15 @@ class NewerVersionTest {
   @Tag("long")
   void keeps_the_changes_of_a_version_that_is_not_in_force_yet() {
     PolicyEditingFixture stockport =
-        openedOn(1, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
+        openedOn(4, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
     VersionView renamed = stockport.approved(stockport.renamed(), NEXT_DAY);
 
     DraftView draft =
         done(begin(stockport, BEN, BundledFrameworks.newestVersion(stockport.partnership())));
 
     assertThat(draft.base()).isEqualTo(renamed.version());
-    assertThat(draft.policy().text()).contains("name: New ", "takes: chronology");
+    assertThat(draft.policy().text())
+        .contains("name: New ", "Family told and invited to contribute");
   }
 
   @Test
