@@ -71,7 +71,7 @@ final class DocumentInputs extends TypeInputs {
       values.put(
           TITLE, all().stream().anyMatch(other -> other.name().equals("Report")) ? "" : "Report");
       values.put(HEADINGS, "Introduction\nWhat happened and why\nFindings\nRecommendations");
-      place.reviewer().filter(role -> isAppointed()).ifPresent(role -> values.put(WHO, role));
+      place.reviewer().filter(role -> place.hasReviewer()).ifPresent(role -> values.put(WHO, role));
       return;
     }
     for (ReviewDocument nearest : offered().stream().limit(1).toList()) {
@@ -83,10 +83,6 @@ final class DocumentInputs extends TypeInputs {
       Optional<String> decision = place.earlierDecisions().stream().findFirst();
       values.put(WHO, decision.map(id -> place.order.steps().get(id).text(WHO)).orElse(""));
     }
-  }
-
-  private boolean isAppointed() {
-    return place.earlier().stream().anyMatch(id -> place.typeOf(id) == StepType.APPOINT);
   }
 
   @Override

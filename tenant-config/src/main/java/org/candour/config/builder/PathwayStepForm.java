@@ -96,11 +96,25 @@ public final class PathwayStepForm extends BuilderForm {
 
   private List<PolicyFormOption> owners() {
     if (type != StepType.ASK_AGENCIES) {
-      return PolicyFormOption.withFirst(NEW_WHO, "Someone who is not listed", parties());
+      return PolicyFormOption.withFirst(
+          NEW_WHO,
+          "Someone who is not listed",
+          parties().stream().filter(party -> canOwn(party.value())).toList());
     }
     return place.inReview()
         ? options(place.stepsPath, "each", "every")
         : options(place.stepsPath, "every");
+  }
+
+  /** Contact with people is closed to groups and agencies, other than the business unit. */
+  private boolean canOwn(String party) {
+    return root.get("posts").has(party)
+        || step.text(WHO).equals(party)
+        || place
+            .review()
+            .flatMap(review -> review.step(id))
+            .flatMap(own -> own.items().people())
+            .isEmpty();
   }
 
   @Override

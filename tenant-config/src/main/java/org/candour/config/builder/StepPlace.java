@@ -155,6 +155,21 @@ public final class StepPlace {
     return review().flatMap(ReviewType::appointingStep).flatMap(Step.Obligation::appoints);
   }
 
+  /** Whether every case that reaches this place has had its reviewer appointed. */
+  boolean hasReviewer() {
+    return earlier().stream()
+        .filter(id -> typeOf(id) == StepType.APPOINT)
+        .anyMatch(
+            id ->
+                order.leadingTo(id).stream()
+                    .allMatch(gate -> isWithin(gate, order.outcomesBefore(id, gate))));
+  }
+
+  private boolean isWithin(String gate, Set<String> outcomes) {
+    return outcomes.isEmpty()
+        || (!outcomesOf(gate).isEmpty() && outcomes.containsAll(outcomesOf(gate)));
+  }
+
   /** Returns the id of a role in the business unit; empty if there is none. */
   String businessUnit() {
     return policy.framework().stream()
@@ -195,6 +210,12 @@ public final class StepPlace {
         && !List.of(StepType.TASK, StepType.ASK_AGENCIES, StepType.NOTIFY).contains(type)) {
       return Optional.of("Only a review can have one.");
     }
+    if (has(
+        gate ->
+            !IdleSettings.canBranch(gate)
+                && after.stream().anyMatch(link -> followsAnswer(link, gate)))) {
+      return Optional.of("No step can depend on that answer. Add it above or below the branches.");
+    }
     return switch (type) {
       case APPROVAL ->
           unless(!earlierDecisions().isEmpty(), "Add a decision first.")
@@ -216,6 +237,10 @@ public final class StepPlace {
               "This review already has one.");
       default -> Optional.empty();
     };
+  }
+
+  private static boolean followsAnswer(String link, Step gate) {
+    return StepOrder.stepOf(link).equals(gate.id()) && !link.equals(gate.id());
   }
 
   private boolean followsSignOff() {
@@ -249,11 +274,18 @@ public final class StepPlace {
         .toList();
   }
 
-  /** Returns what a new step waits for. One silent agency must not be able to block a decision. */
+  /**
+   * Returns what a new step waits for. One silent agency must not be able to block a decision, and
+   * nothing may wait for a duty that is the same as one of the case's.
+   */
   List<String> awaitedBy(StepType type) {
     List<String> returns = returnsBeside(type);
     return after.stream()
-        .flatMap(link -> returns.contains(link) ? order.needed(link).stream() : Stream.of(link))
+        .flatMap(
+            link ->
+                returns.contains(link) || order.steps().get(link).has("same as")
+                    ? order.needed(link).stream()
+                    : Stream.of(link))
         .distinct()
         .toList();
   }

@@ -122,6 +122,11 @@ public record IdleSettings(ReviewType review, Step step) {
                                                     review, appointment, gate, outcome))));
   }
 
+  /** Whether a new step could follow just some of this step's answers. */
+  public static boolean canBranch(Step gate) {
+    return !gate.isReplaced() && !(gate.owner() instanceof Owner.ByAgency);
+  }
+
   private Optional<String> ofOutcomes(Step gate, Set<String> outcomes) {
     if (gate.isReplaced() && !step.isReplaced()) {
       return Optional.of(

@@ -18,6 +18,7 @@ import org.candour.config.form.EditTarget;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.lint.UnreachableSteps;
+import org.candour.config.pathway.IdleSettings;
 import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.SampleDates;
 import org.candour.config.pathway.StepSummary;
@@ -133,6 +134,12 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
   }
 
   private String insertUrl(PathwayLayout.Position position) {
+    if (!position.after().stream()
+        .filter(link -> !link.outcomes().isEmpty())
+        .flatMap(link -> review.step(link.step()).stream())
+        .allMatch(IdleSettings::canBranch)) {
+      return "";
+    }
     String query =
         Stream.concat(
                 PathwayGraph.linkCodes(position.after()).stream()
