@@ -30,7 +30,7 @@ class PolicyPartsIT extends BrowserTest {
     v.press("Continue");
     v.answer("name", "Thank the agencies");
     v.answer("who", "partnership-manager");
-    v.press("Save");
+    v.press("Add this step");
     assertEquals("Thank the agencies", page.locator(".app-step--new h3").innerText());
     page.locator("[role=alert] button").click();
     v.assertShows("The change has been undone");
