@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.journal.FurtherReferralEvent.ReferralAdded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.engine.assessment.Assessment.Attention;
 import org.candour.engine.assessment.Assessment.WorkListItem;
@@ -50,7 +51,7 @@ record AttentionItemSelector(CaseJournalIndex index) {
             new WorkListItem(
                 attention.sequence(),
                 known.entry().metadata().recorded(),
-                !known.entry().effective(),
+                !known.entry().effective() || known.event() instanceof ReferralAdded,
                 attention.reason().rule()))
         : Optional.empty();
   }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.FurtherReferralEvent.ReferralAdded;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Owner;
@@ -29,12 +30,18 @@ import org.candour.engine.validation.ValidationResult;
 
 /**
  * Finds the entries that need reconsidering: decisions that would be invalid on current knowledge,
- * and reports that broke a rule and were never adopted.
+ * reports that broke a rule and were never adopted, and referrals that no review has considered.
  *
  * <p>The decision itself remains in force. The finding is a duty to reconsider it, and clears when
  * it is taken again.
  */
 record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus> reviews) {
+
+  private static final Reason UNCONSIDERED =
+      Reason.integrity("entry", "A referral was added after every review in this case had ended.")
+          .withRemedy(
+              "Open a review under Manage case. If none is needed, withdraw the referral under History,"
+                  + " and then decline it with your reason.");
 
   List<Attention> all() {
     List<Attention> found = new ArrayList<>();
@@ -47,7 +54,28 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
     new DisputedMeetingRecords(index.journal()).all(since::isSuperseded).forEach(found::add);
     reviews.forEach(review -> recheckDecisions(review, found));
     found.addAll(laterVersions());
+    index
+        .journal()
+        .activeEntries(ReferralAdded.class)
+        .filter(added -> reviews.stream().allMatch(review -> endedBefore(review, added)))
+        .forEach(added -> found.add(new Attention(added.sequence(), UNCONSIDERED)));
     return found;
+  }
+
+  /** An ending may have only a day, so the order of the entries counts too. */
+  private static boolean endedBefore(ReviewStatus review, KnownEntry entry) {
+    return review
+        .ended()
+        .filter(ending -> !ending.when().start().isAfter(entry.entry().metadata().recorded()))
+        .map(
+            ending ->
+                ending
+                    .by()
+                    .flatMap(step -> review.step(step.id()))
+                    .flatMap(StepStatus::sequence)
+                    .orElse(0L))
+        .filter(sequence -> sequence < entry.sequence())
+        .isPresent();
   }
 
   /** Returns the findings that are left to the business unit: a later version is its signer's. */

@@ -471,6 +471,29 @@ reviews:
   }
 
   @Test
+  void is_a_task_while_no_review_considers_it() {
+    desk.onCase(mo, reference, doStep("write"));
+    AddReferralForm form = form(fromPolice(ACCOUNT, false));
+    submit(form, choices(form));
+
+    assertThat(view("mo").assessment().concluded()).isFalse();
+    assertThat(view("mo").tasks())
+        .extracting(shown -> shown.task().name())
+        .containsExactly("Check a referral that did not start a review");
+    withdraw();
+    assertThat(view("mo").assessment().concluded()).isTrue();
+  }
+
+  @Test
+  void leaves_no_task_if_its_review_ends_later_on_the_same_day() {
+    AddReferralForm form = form(fromPolice(ACCOUNT, false));
+    submit(form, choices(form));
+    desk.onCase(mo, reference, doStep("write"));
+
+    assertThat(view("mo").assessment().concluded()).isTrue();
+  }
+
+  @Test
   void gives_no_present_age_to_a_reader_who_may_not_know_of_a_death() {
     assertThat(CaseHeader.of(view("mo"), "").identity().toString()).contains("2019 (age 6)");
     assertThat(CaseHeader.of(view("dee"), "").identity().toString())
