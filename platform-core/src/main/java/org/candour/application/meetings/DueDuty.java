@@ -26,12 +26,12 @@ public record DueDuty(RecurringDuty duty, DueDates dates) {
 
   /** Reads the deadline rows of every recurring duty and meeting. */
   public static List<DueRow> rows(RequestContext request) {
-    Framework framework = request.framework();
-    List<String> subjects =
-        RecurringDutyCalculator.withRecurringWork(framework).map(Ids::ofBody).toList();
-    return subjects.isEmpty()
-        ? List.of()
-        : request.tx().dueDates().ofBodies(request.partnership(), subjects);
+    return request.tx().dueDates().ofBodies(request.partnership(), journals(request));
+  }
+
+  /** Returns the ids of the journals whose deadlines belong to no case. */
+  public static List<String> journals(RequestContext request) {
+    return RecurringDutyCalculator.bodiesEver(request.data()).map(Ids::ofBody).toList();
   }
 
   /**

@@ -304,10 +304,13 @@ public record RecurringDutyCalculator(
         .flatMap(Optional::stream);
   }
 
-  /** Returns the ids of the bodies that have deadline rows. */
-  static Stream<String> withRecurringWork(Framework framework) {
-    return Stream.concat(framework.bodies().keySet().stream(), Stream.of(BodyFile.NO_BODY))
-        .filter(body -> hasRecurringWork(framework, body));
+  /** Returns the ids of the bodies that may have deadline rows. */
+  static Stream<String> bodiesEver(PartnershipData data) {
+    return Stream.concat(
+            Stream.of(BodyFile.NO_BODY),
+            data.history().versions().stream()
+                .flatMap(version -> version.bodies().keySet().stream()))
+        .distinct();
   }
 
   private static boolean hasRecurringWork(Framework framework, String body) {
@@ -354,8 +357,14 @@ public record RecurringDutyCalculator(
    * Rebuilds the deadline rows of every body, because the passing of a day can make something due.
    */
   void rebuildAll() {
-    framework()
-        .ifPresent(
-            f -> withRecurringWork(f).forEach(body -> rebuildDeadlines(f, body, journal(body))));
+    framework().ifPresent(f -> bodiesEver(data).forEach(body -> rebuildOrClear(f, body)));
+  }
+
+  private void rebuildOrClear(Framework framework, String body) {
+    if (hasRecurringWork(framework, body)) {
+      rebuildDeadlines(framework, body, journal(body));
+    } else {
+      tx.dueDates().replace(partnership, Ids.ofBody(body), List.of());
+    }
   }
 }

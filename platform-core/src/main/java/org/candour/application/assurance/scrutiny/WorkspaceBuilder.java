@@ -12,6 +12,7 @@ import java.util.Set;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.meetings.BodyView;
+import org.candour.application.meetings.DueDuty;
 import org.candour.application.meetings.RecurringDutyCalculator;
 import org.candour.application.work.worklist.OwnWork;
 import org.candour.application.work.worklist.TaskQuery;
@@ -140,7 +141,7 @@ record WorkspaceBuilder(RequestContext request) {
             .map(ScrutinyAuditView::reference)
             .toList();
     List<ScrutinyWorkspace.Task> tasks = new ArrayList<>();
-    new OwnWork(lists.request(), scope)
+    new OwnWork(lists.request(), scope, DueDuty.rows(lists.request()))
         .first(MAX_TASKS_READ).rows().stream()
             .filter(row -> !row.reference().isEmpty())
             .forEach(

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.application.meetings.DueDuty;
 import org.candour.application.reporting.summary.PastReviewSummariser;
@@ -44,19 +45,19 @@ public record LateListQuery(RequestContext request) {
    * Counts the reader's list from projections, apart from the dropped actions, which need no work.
    */
   public LateCounts counts() {
-    return outline(EVERY_LIST).counts();
+    return outline(EVERY_LIST, DueDuty.rows(request)).counts();
   }
 
   /** The counts, and each overdue review as its case's id and its own, joined by a slash. */
   public record Outline(LateCounts counts, Set<String> overdueReviews) {}
 
   /** Skips the lists that are known to be empty. */
-  public Outline outline(Set<HomeList> withRows) {
+  public Outline outline(Set<HomeList> withRows, List<DueRow> recurring) {
     UnfinishedWork unfinished = unfinished(withRows, Optional.empty());
     List<LateWork> found =
         Stream.concat(
                 actions(unfinished, Optional.empty()),
-                tasks(unfinished, withRows, Optional.empty()))
+                tasks(unfinished, recurring, withRows, Optional.empty()))
             .toList();
     Map<String, String> caseIds =
         unfinished.cases().keySet().stream()
@@ -94,7 +95,7 @@ public record LateListQuery(RequestContext request) {
     LateSources sources = new LateSources(request, unfinished, others != SearchScope.Others.NONE);
     sources.read(actions);
     List<Row> rows =
-        Stream.concat(actions.stream(), tasks(unfinished, EVERY_LIST, group))
+        Stream.concat(actions.stream(), tasks(unfinished, DueDuty.rows(request), EVERY_LIST, group))
             .map(work -> new Row(work, work.wording(sources)))
             .toList();
     sources.logAccess();
@@ -128,10 +129,13 @@ public record LateListQuery(RequestContext request) {
 
   /** Finds the work other than actions that is behind, or only a group's. */
   private Stream<LateWork> tasks(
-      UnfinishedWork unfinished, Set<HomeList> withRows, Optional<String> group) {
+      UnfinishedWork unfinished,
+      List<DueRow> recurring,
+      Set<HomeList> withRows,
+      Optional<String> group) {
     Predicate<OwedTask> wanted = task -> group.map(task.owner()::belongsTo).orElse(true);
     List<LateWork> reviews = new ArrayList<>();
-    LateDuties duties = new LateDuties(request, DueDuty.rows(request));
+    LateDuties duties = new LateDuties(request, recurring);
     List<SingleTask> single = new ArrayList<>(duties.all().toList());
     LateReferrals referrals = new LateReferrals(request);
     unfinished

@@ -13,7 +13,6 @@ import org.candour.application.cases.matters.MatterService;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueRow;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.meetings.DueDuty;
 import org.candour.application.meetings.RecurringDutyCalculator;
@@ -24,7 +23,6 @@ import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingRecorders;
 
 /** Sorts the open matters, the passed items and the recurring tasks that are due into groups. */
@@ -37,15 +35,7 @@ record OpenWorkQuery(RequestContext request, BusinessOwners owners) {
             .filter(row -> mayBeOpen(row, types))
             .flatMap(row -> OpenMatter.of(request, owners, row).stream())
             .toList();
-    List<DueRow> recurring =
-        request
-            .tx()
-            .dueDates()
-            .ofBodies(
-                request.partnership(),
-                Stream.concat(Stream.of(BodyFile.NO_BODY), owners.bodies().map(BusinessGroup::id))
-                    .map(Ids::ofBody)
-                    .toList());
+    List<DueRow> recurring = DueDuty.rows(request);
 
     Map<BusinessGroup, List<OpenItem>> items = new LinkedHashMap<>();
     Stream.of(

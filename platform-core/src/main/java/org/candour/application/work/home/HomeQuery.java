@@ -15,8 +15,10 @@ import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.HomeListRepository;
 import org.candour.application.common.store.HomeListRepository.HomeList;
+import org.candour.application.meetings.DueDuty;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.FigureQuery;
 import org.candour.application.reporting.late.LateListQuery;
@@ -33,7 +35,11 @@ import org.candour.engine.tasks.Task;
  * @param withRows the lists that are worth reading
  */
 record HomeQuery(
-    RequestContext request, WorkListQueries lists, AccessScope to, Set<HomeList> withRows) {
+    RequestContext request,
+    WorkListQueries lists,
+    AccessScope to,
+    Set<HomeList> withRows,
+    List<DueRow> recurring) {
   private static final int TASK_ROWS = 7;
 
   /** The dated tasks, and the undated ones, in a {@link HomeView}. */
@@ -58,7 +64,8 @@ record HomeQuery(
         request,
         lists,
         withRows.contains(HomeList.EXCLUSIONS) ? scope : scope.excludedFromNoCase(),
-        withRows);
+        withRows,
+        DueDuty.rows(request));
   }
 
   static boolean requiresDeclarations(RequestContext request) {
@@ -98,7 +105,9 @@ record HomeQuery(
   HomeToday page(ReferenceDataCache cache, boolean mailServer) {
     Caller caller = request.caller();
     Optional<LateListQuery.Outline> outline =
-        oversees() ? Optional.of(new LateListQuery(request).outline(withRows)) : Optional.empty();
+        oversees()
+            ? Optional.of(new LateListQuery(request).outline(withRows, recurring))
+            : Optional.empty();
     MeetingsAheadQuery ahead = new MeetingsAheadQuery(request, to);
     List<ListRows.MeetingRow> meetings =
         to.everyCase()
@@ -151,7 +160,7 @@ record HomeQuery(
   }
 
   HomeView.Tasks tasks(int maximum) {
-    ListRows.Page<ListRows.WorkRow> dated = new OwnWork(request, to).first(maximum);
+    ListRows.Page<ListRows.WorkRow> dated = new OwnWork(request, to, recurring).first(maximum);
     ListRows.Page<ListRows.OpenTask> undated = new TaskQuery(request, to).undated(true, maximum);
     return new HomeView.Tasks(
         dated.rows(),

@@ -39,7 +39,7 @@ final class OwnTaskQuery {
   OwnTaskQuery(HomeQuery home, ReferenceDataCache cache, boolean mailServer) {
     RequestContext request = home.request();
     now = request.now();
-    dated = new OwnWork(request, home.to());
+    dated = new OwnWork(request, home.to(), home.recurring());
     inCases = new TaskQuery(request, home.to());
     returns =
         ReturnApprovalTasks.of(

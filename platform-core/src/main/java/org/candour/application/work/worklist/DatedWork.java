@@ -16,9 +16,8 @@ import org.candour.application.common.store.DueDateRepository;
 import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.DueRow;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.progress.TaskRepository;
-import org.candour.engine.meetings.BodyFile;
+import org.candour.application.meetings.DueDuty;
 
 /**
  * The dated rows of a work list, soonest first: the caller's own tasks, or everyone's deadlines.
@@ -34,7 +33,7 @@ sealed interface DatedWork {
     RequestContext request = lists.request();
     AccessScope scope = lists.checkedForExclusions(lists.owingScope());
     if (own && ownership == Ownership.CURRENT_TASKS) {
-      return Own.of(request, scope);
+      return Own.of(request, scope, DueDuty.rows(request));
     }
     Set<String> parties = lists.callerOwnerCodes();
     AccessScope narrowed =
@@ -46,22 +45,11 @@ sealed interface DatedWork {
     WorkRowMapper mapper = new WorkRowMapper(request, scope.responsibleParty());
     return new Deadlines(
         request,
-        narrowed.including(bodyJournals(request)),
+        narrowed.including(DueDuty.journals(request)),
         own ? Optional.of(parties) : Optional.empty(),
         ownership == Ownership.CURRENT_TASKS
             ? mapper::of
             : item -> mapper.of(item).withMine(parties.contains(item.row().responsibleParty())));
-  }
-
-  /** Returns the ids of the journals whose deadlines belong to no case. */
-  private static List<String> bodyJournals(RequestContext request) {
-    return Stream.concat(
-            Stream.of(BodyFile.NO_BODY),
-            request.data().history().versions().stream()
-                .flatMap(version -> version.bodies().keySet().stream()))
-        .distinct()
-        .map(Ids::ofBody)
-        .toList();
   }
 
   /**
@@ -105,11 +93,11 @@ sealed interface DatedWork {
   record Own(RequestContext request, AccessScope scope, List<DueRow> recurring)
       implements DatedWork {
 
-    static Own of(RequestContext request, AccessScope scope) {
+    static Own of(RequestContext request, AccessScope scope, List<DueRow> recurring) {
       return new Own(
           request,
           scope,
-          request.tx().dueDates().ofBodies(request.partnership(), bodyJournals(request)).stream()
+          recurring.stream()
               .filter(row -> row.dueAt().isBefore(request.now().plus(DueRow.NOTICE)))
               .filter(new WorkRowMapper(request, scope.responsibleParty())::isOwnRecurring)
               .toList());

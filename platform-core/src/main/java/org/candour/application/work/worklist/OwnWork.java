@@ -9,6 +9,7 @@ import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.DueFilter;
+import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.notes.OwnTaskItem;
 import org.candour.application.reviews.actions.AssignedActionQuery;
 import org.candour.domain.time.LondonTime;
@@ -19,10 +20,10 @@ public final class OwnWork {
   private final DatedWork.Own dated;
   private final WorkListPageBuilder all;
 
-  /** Takes the result of {@link WorkListQueries#owingScope}. */
-  public OwnWork(RequestContext request, AccessScope scope) {
+  /** Takes the result of {@link WorkListQueries#owingScope}, and every recurring deadline. */
+  public OwnWork(RequestContext request, AccessScope scope, List<DueRow> recurring) {
     this.request = request;
-    dated = DatedWork.Own.of(request, scope);
+    dated = DatedWork.Own.of(request, scope, recurring);
     all =
         WorkListPageBuilder.of(
             request,

@@ -32,6 +32,7 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.RecurringDutyCalculator;
+import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.tenancy.PersonId;
@@ -85,6 +86,17 @@ class WorkListTest {
     PanelFixture.appointed(db);
     assertEquals(1, tasksWithPanelMeeting(db, user, "open"));
     assertEquals(0, tasksWithPanelMeeting(db, user, DueRow.DORMANT));
+  }
+
+  @Test
+  void drops_a_meeting_that_the_policy_no_longer_requires(TestStore db) {
+    TenantUser user = PanelFixture.manager(db, "manager");
+    PanelFixture.appointed(db);
+    assertEquals(1, tasksWithPanelMeeting(db, user, "open"));
+
+    new RecurringDutyProjector(db.store(), TestStore.newCache(), () -> NOW).rebuild(db.here());
+
+    assertEquals(0, casework(db).lists().work(user, false, 1).due().total());
   }
 
   private static long tasksWithPanelMeeting(TestStore db, TenantUser user, String state) {
