@@ -2,14 +2,12 @@ package org.candour.application.work.worklist;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.lists.ListRows.WorkFilter.Ownership;
@@ -23,12 +21,8 @@ import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.work.search.SearchCandidates;
-import org.candour.domain.framework.Framework;
-import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
@@ -214,48 +208,13 @@ public record WorkListQueries(RequestContext request) {
    * any framework version that they act for today.
    */
   public Set<String> callerOwnerCodes() {
-    Owner.ResolutionContext seats = request.seats();
-    LocalDate today = request.today();
-    Set<String> ownerCodes = new HashSet<>();
+    Set<String> ownerCodes = new HashSet<>(HeldOwners.codes(request));
     request.caller().agencies().forEach(a -> ownerCodes.add("agency:" + a));
     ownerCodes.add(Owner.FamilyContact.of(request.person()).code());
     if (request.caller().inBusinessUnit()) {
       ownerCodes.add(JournalWriter.UNIT);
     }
-    request.data().history().versions().stream()
-        .flatMap(version -> Stream.concat(recurringOwners(version), stepOwners(version)))
-        .distinct() // most steps share a few owners
-        // only the agencies that a review asks owe such a step, each under its own code
-        .filter(owner -> !(owner instanceof Owner.ByAgency))
-        .filter(owner -> owner.isHeldBy(request.person(), today, seats))
-        .forEach(owner -> ownerCodes.add(owner.code()));
     return ownerCodes;
-  }
-
-  /** Returns who may have to take a step: its owner, or the party that settles a disagreement. */
-  private static Stream<Owner> stepOwners(Framework framework) {
-    return Stream.concat(
-        framework.pathways().stream().flatMap(type -> owners(type).distinct().stream()),
-        framework.escalationPaths().values().stream().flatMap(EscalationPath::owners));
-  }
-
-  private record StepOwners(List<Owner> distinct) {}
-
-  private static StepOwners owners(ReviewType type) {
-    return type.derivedFromSteps(
-        StepOwners.class,
-        () -> new StepOwners(type.steps().stream().map(Step::owner).distinct().toList()));
-  }
-
-  /** Returns the owners of recurring duties and meetings outside any review. */
-  private static Stream<Owner> recurringOwners(Framework framework) {
-    return Stream.concat(
-        framework.duties().values().stream().map(RecurringDuty::owner),
-        framework.bodies().values().stream()
-            .filter(constitution -> !constitution.meetings().isEmpty())
-            .map(
-                constitution ->
-                    new Owner.OfBody(constitution.body().id(), constitution.body().name())));
   }
 
   CaseFilter byReference(String text) {
