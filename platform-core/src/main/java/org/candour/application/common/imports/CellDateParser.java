@@ -32,6 +32,7 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
   private static final String ORDINAL = "(?:st|nd|rd|th)?";
   private static final String REST = "(?:(?:t(?=\\d)|[ ,:_]+(?:at |@ ?|- )?)(.+)|\\.)?";
 
+  private static final Pattern DASH = Pattern.compile("[\u2010-\u2015]");
   private static final Pattern UNKNOWN =
       Pattern.compile("(date )?(is )?(not known|unknown|undated|n/k|nk|\\?+)");
   private static final Pattern UNCERTAIN =
@@ -79,7 +80,7 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
   }
 
   public CellDate parse(String typed) throws InvalidDateException {
-    String text = typed.toLowerCase(Locale.UK).replaceAll("[\u2010-\u2015]", "-");
+    String text = DASH.matcher(typed.toLowerCase(Locale.UK)).replaceAll("-");
     if (UNKNOWN.matcher(text).matches()) {
       return CellDate.of(new Value.NotKnown());
     }

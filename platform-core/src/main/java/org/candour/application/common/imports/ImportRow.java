@@ -69,7 +69,7 @@ public final class ImportRow {
 
   /** Returns whether the sheet has a column that is matched to a target column. */
   public boolean has(String column) {
-    return !layout.positionsOf(column).isEmpty();
+    return layout.targets().containsValue(column);
   }
 
   /** Returns the only target column in which the row has text, if the sheet has others. */
@@ -134,7 +134,7 @@ public final class ImportRow {
 
   /** Returns the text with each run of spaces and line breaks replaced by one space. */
   public String line(String column) {
-    return oneLine(text(column));
+    return has(column) ? oneLine(text(column)) : "";
   }
 
   /** Returns the line under the heading that best fits a column, among those not imported. */

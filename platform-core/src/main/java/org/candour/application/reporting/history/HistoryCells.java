@@ -335,12 +335,13 @@ final class HistoryCells {
   /** Returns whether a cell gives a date that has not yet come. */
   boolean isFuture(String column) {
     try {
-      return parser(true)
-          .parse(dateText(row, column))
-          .end()
-          .knownDay()
-          .filter(days -> days.first().isAfter(context.dates().today()))
-          .isPresent();
+      return row.has(column)
+          && parser(true)
+              .parse(dateText(row, column))
+              .end()
+              .knownDay()
+              .filter(days -> days.first().isAfter(context.dates().today()))
+              .isPresent();
     } catch (CellDateParser.InvalidDateException notADate) {
       return false;
     }

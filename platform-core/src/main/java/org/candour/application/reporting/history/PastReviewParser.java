@@ -129,9 +129,11 @@ final class PastReviewParser {
   }
 
   static Optional<DecisionOption> option(ReviewType type, String id) {
-    return PastReviewSummariser.outcomes(type).stream()
-        .filter(option -> option.id().equals(id))
-        .findFirst();
+    return id.isEmpty()
+        ? Optional.empty()
+        : PastReviewSummariser.outcomes(type).stream()
+            .filter(option -> option.id().equals(id))
+            .findFirst();
   }
 
   private static List<Object> content(PastReview review) {
