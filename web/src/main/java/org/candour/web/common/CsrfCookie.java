@@ -28,6 +28,7 @@ public final class CsrfCookie {
   private static final String FRESH = CsrfCookie.class.getName();
   private static final int BYTES = 24;
   private static final SecureRandom RANDOM = new SecureRandom();
+  private static final CsrfCookie CONFIGURED = new CsrfCookie(PublicUrl.fromConfig());
 
   private final PublicUrl address;
   private final String name;
@@ -39,7 +40,7 @@ public final class CsrfCookie {
 
   /** Returns the cookie for the configured public URL. */
   public static CsrfCookie ofThisService() {
-    return new CsrfCookie(PublicUrl.fromConfig());
+    return CONFIGURED;
   }
 
   /** Returns the field for a page's forms, and sets the cookie if the browser has none. */

@@ -92,6 +92,8 @@ public class PageWriter implements MessageBodyWriter<PageModel> {
     headers.putSingle(
         HttpHeaders.CONTENT_TYPE,
         MediaType.TEXT_HTML_TYPE.withCharset(StandardCharsets.UTF_8.name()));
-    to.write(page.getBytes(StandardCharsets.UTF_8));
+    byte[] body = page.getBytes(StandardCharsets.UTF_8);
+    headers.putSingle(HttpHeaders.CONTENT_LENGTH, body.length);
+    to.write(body);
   }
 }

@@ -3,7 +3,7 @@ package org.candour.web.common.rendering;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import java.io.StringWriter;
+import java.io.CharArrayWriter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public class TemplateRenderer {
 
   /** Renders a template to a string. Strict mode makes an unresolved reference an error. */
   public String render(String template, Map<String, ?> model) {
-    StringWriter out = new StringWriter(USUAL_LENGTH);
+    CharArrayWriter out = new CharArrayWriter(USUAL_LENGTH);
     Map<String, Object> all = new HashMap<>(model);
     all.putIfAbsent("session", SessionExpiryView.NONE);
     all.putIfAbsent("sandbox", SandboxBanner.NONE);
