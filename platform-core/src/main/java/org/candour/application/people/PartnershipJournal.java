@@ -87,9 +87,10 @@ public record PartnershipJournal(
         Instant.MAX);
   }
 
-  /** Returns a person's name. The journal is read only for an invitee or someone just added. */
+  /** Returns a person's name. The journal is read only for someone just added. */
   public Optional<String> name(PersonId person) {
     return Optional.ofNullable(data.names().get(person.value()))
+        .or(() -> Optional.ofNullable(data.contacts().people().get(person)).map(PersonRow::name))
         .or(
             () ->
                 Optional.ofNullable(roster().names().get(person))

@@ -142,6 +142,9 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
 
   /** Parses the output of {@link #serialise()}. */
   public static CaseSubject parse(String serialised) {
+    if (!serialised.contains(NEXT_SUBJECT)) {
+      return parseOne(serialised);
+    }
     List<CaseSubject> people =
         Arrays.stream(serialised.split("\n" + NEXT_SUBJECT, -1))
             .map(CaseSubject::parseOne)

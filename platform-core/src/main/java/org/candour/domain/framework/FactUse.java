@@ -40,8 +40,12 @@ public final class FactUse {
             .flatMap(facts -> facts)
             .collect(Collectors.toSet());
     Set<Meaning> covered = own.stream().map(framework.meanings()::of).collect(Collectors.toSet());
-    return framework.reviews().values().stream()
-        .flatMap(FactUse::factsUsed)
+    PartsById<ReviewType> reviews = PartsById.of(framework.reviews());
+    return reviews
+        .derived(
+            "facts used",
+            () -> reviews.values().stream().flatMap(FactUse::factsUsed).distinct().toList())
+        .stream()
         .filter(fact -> !own.contains(fact))
         // Any case can come to identify its subject, even if its referral did not.
         .filter(

@@ -196,6 +196,9 @@ public record Family(
 
   /** Returns a copy in which each further subject whose facts say so has died. */
   public Family withDeathsOfSubjects(Meanings meanings) {
+    if (furtherSubjects.isEmpty()) {
+      return this;
+    }
     return new Family(
         subject,
         relatives.stream().map(relative -> withDeath(relative, meanings)).toList(),

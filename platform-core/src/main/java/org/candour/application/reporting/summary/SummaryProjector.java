@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
@@ -123,7 +124,7 @@ public record SummaryProjector(
     List<StoredCase> cases = data.cases().inBatches(rows);
     Map<String, CaseSummary> rebuilt = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
-      // A single case has usually just been changed, and so is in the cache.
+      // A single case has usually just been changed, and so is in the cache with its assessment.
       CaseFile caseFile =
           rows.size() == 1 ? data.cases().file(rows.get(i)) : cases.get(i).caseFile();
       // Another node's clock may be ahead, and the summary must cover every entry under the tag.
@@ -131,8 +132,13 @@ public record SummaryProjector(
           caseFile.journal().stream()
               .map(entry -> entry.metadata().recorded())
               .reduce(now, (a, b) -> b.isAfter(a) ? b : a);
+      DerivedCase derived =
+          rows.size() == 1 && at.equals(now)
+              ? data.cases().load(rows.get(i), now).derived()
+              : new DerivedCase(caseFile, Engine.assess(caseFile, at, at));
       CaseSummary summary =
-          new CaseSummariser(caseFile, Engine.assess(caseFile, at, at)).summarise(rows.get(i).id());
+          new CaseSummariser(caseFile, derived.assessment())
+              .summarise(rows.get(i).id(), derived.tasks());
       repository().put(partnership, rows.get(i), summary);
       rebuilt.put(rows.get(i).id(), summary);
     }
