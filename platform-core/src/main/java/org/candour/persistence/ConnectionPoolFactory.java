@@ -56,8 +56,11 @@ final class ConnectionPoolFactory {
     config.setJdbcUrl(address); // only identifies the driver; not used to connect
     config.setConnectionTimeout(timeouts.connectionTimeout().toMillis());
     config.setValidationTimeout(VALIDATION_TIMEOUT.toMillis());
+    // The planner samples an index for each value in an IN list. That pays for a few states, whose
+    // numbers of rows differ, but not for a longer list of ids.
     config.setConnectionInitSql(
-        "set innodb_lock_wait_timeout = " + timeouts.rowLockTimeout().toSeconds());
+        "set eq_range_index_dive_limit = 5, innodb_lock_wait_timeout = "
+            + timeouts.rowLockTimeout().toSeconds());
     config.setMaximumPoolSize(maxPoolSize);
     config.setMinimumIdle(Math.min(MIN_IDLE, maxPoolSize));
     if (maxPoolSize > MIN_IDLE) {

@@ -32,6 +32,7 @@ public final class JdbcUrl {
     settings.put("useUnbufferedInput", "false");
     // the server bundles OpenTelemetry, so the driver would build an unused span for each call
     settings.put("openTelemetry", "DISABLED");
+    settings.put("maintainTimeStats", "false"); // reads the clock for every row
     settings.put("fallbackToSystemKeyStore", "false");
     // for multi-host URLs in a syntax that NamedServers leaves to the driver
     settings.put("failOverReadOnly", "false");

@@ -93,7 +93,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
     return sql.query(
         SELECT
             + assigned
-            + " as theirs from case_action a force index (case_action_state)"
+            + " as theirs from case_action a force index (case_action_listed)"
             + CASE
             + " where a.partnership = ? and "
             + matches(filter, scope, values)

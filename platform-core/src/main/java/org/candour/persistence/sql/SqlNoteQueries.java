@@ -24,7 +24,7 @@ public record SqlNoteQueries(Sql sql) {
     String open = new CaseAccessSql(partnership, scope).and("n.subject", values);
     values.add(maximum);
     return sql.query(
-        "select n.*, c.reference from own_note n straight_join review_case c"
+        "select n.*, c.reference from own_note n force index (own_note_due) straight_join review_case c"
             + " force index (primary) on c.partnership = n.partnership and c.id = n.subject"
             + " where n.partnership = ? and n.person = ? and n.due_on is not null and n.done = 0"
             + open
@@ -41,7 +41,7 @@ public record SqlNoteQueries(Sql sql) {
     List<CaseWithTasks> rows =
         sql.query(
             "select c.*, n.subject, n.person, n.about as note_about, n.written_at, n.content, n.due_on, n.done"
-                + " from review_case c left join own_note n on n.partnership = c.partnership and n.subject = c.id"
+                + " from review_case c force index (review_case_reference) left join own_note n force index (primary) on n.partnership = c.partnership and n.subject = c.id"
                 + " and n.person = ? and n.due_on is not null and n.done = 0 where c.partnership = ? and c.reference = ?",
             found ->
                 new CaseWithTasks(

@@ -113,7 +113,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
         new Range(
             partnership,
             scope,
-            "review_progress_urgency",
+            "review_progress_worst",
             "r.phase in (?, ?)",
             List.of(
                 Sql.code(ReviewProgressRow.Phase.INITIAL),

@@ -31,7 +31,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       "(owes like 'person:%' or owes like 'family-contact:%' or owes like 'agency:%' or purpose = 'appoint_members')";
 
   private static final String OF_OWNER =
-      " from open_task r force index (open_task_owner) where r.partnership = ? and r.owes";
+      " from open_task r force index (open_task_current) where r.partnership = ? and r.owes";
 
   /** A star leaves out the invisible columns. */
   static final String SELECT =
