@@ -3,6 +3,7 @@ package org.candour.engine.contacts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.engine.validation.KnownEntry;
@@ -35,10 +36,16 @@ public record StepContacts(List<Contact> people, List<KnownEntry> entries) {
   }
 
   private List<String> outcomes() {
-    return people.stream()
-        .flatMap(person -> latest(person.id()).stream())
-        .map(known -> ContactFields.outcomeOf(known.event()))
-        .toList();
+    return latestOfEach().map(known -> ContactFields.outcomeOf(known.event())).toList();
+  }
+
+  /** Includes those who have since died or been erased, because that does not undo a contact. */
+  private Stream<KnownEntry> latestOfEach() {
+    return entries.stream()
+        .filter(
+            known ->
+                known.event() instanceof ContactEvent.ContactMade made
+                    && latest(made.member()).orElseThrow().sequence() == known.sequence());
   }
 
   /** Returns the latest record of the step for a person. */
@@ -69,8 +76,7 @@ public record StepContacts(List<Contact> people, List<KnownEntry> entries) {
 
   /** Returns the contact that happened last. They can be recorded in any order. */
   public Optional<KnownEntry> lastContact() {
-    return people.stream()
-        .flatMap(person -> latest(person.id()).stream())
+    return latestOfEach()
         .max(
             Comparator.comparing((KnownEntry known) -> known.happened().start())
                 .thenComparing(KnownEntry::sequence));

@@ -24,6 +24,7 @@ import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.contacts.SignificantDate;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,20 @@ class FamilyContactTest {
             "relative-3", Map.of("status", CaseDriver.choice("died"))));
 
     assertThat(c.step("shown").state()).isEqualTo(State.MET);
+  }
+
+  @Test
+  void a_contact_still_counts_once_its_person_has_left_the_list() {
+    c.does(shown(1, "done", ""), shown(2, "done", ""));
+    c.on("2026-03-10").does(shown(3, "declined", ""));
+    StepStatus before = c.step("shown");
+
+    c.does(
+        new FamilyEvent.FamilyMemberChanged(
+            "relative-3", Map.of("status", CaseDriver.choice("died"))));
+
+    assertThat(c.step("shown").met()).isEqualTo(before.met());
+    assertThat(c.step("shown").outcomeLabel()).contains("Did not take place with everyone");
   }
 
   @Test
