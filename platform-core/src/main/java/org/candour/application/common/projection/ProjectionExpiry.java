@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.body.Body;
 import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
@@ -17,14 +18,23 @@ import org.candour.engine.assessment.StepStatus;
 
 /**
  * Finds when time alone may next change who has access to a case, or whose turn it is. That happens
- * when silence is taken as an answer, and when a chair passes from one post to the next.
+ * when silence is taken as an answer, when a chair passes from one post to the next, and when a
+ * round of comments closes.
  */
 final class ProjectionExpiry {
   private ProjectionExpiry() {}
 
   static Optional<Instant> of(CaseFile caseFile, Assessment assessment) {
-    return assessment.all().stream()
-        .flatMap(review -> Stream.concat(silences(review), rotations(caseFile, assessment, review)))
+    Stream<Instant> inReviews =
+        assessment.all().stream()
+            .flatMap(
+                review -> Stream.concat(silences(review), rotations(caseFile, assessment, review)));
+    Stream<Instant> closings =
+        caseFile
+            .journal()
+            .active(CommentEvent.DraftCirculated.class)
+            .map(round -> LondonTime.endOf(round.closes()));
+    return Stream.concat(inReviews, closings)
         .filter(assessment.about()::isBefore)
         .min(Comparator.naturalOrder());
   }
