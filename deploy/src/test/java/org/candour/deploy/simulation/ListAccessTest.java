@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -206,6 +207,8 @@ class ListAccessTest {
     List<ReviewType> types =
         world.dice().shuffled(world.reviewTypes()).stream()
             .filter(type -> type.steps().stream().anyMatch(type::asksForReturn))
+            // only the first case is sure to have an action for a blind step to hide
+            .sorted(Comparator.comparing(type -> type.blind().isEmpty()))
             .toList();
     if (types.stream().allMatch(type -> type.blind().isEmpty())) {
       states.removeAll(Set.of(Seen.STEP_HIDDEN, Seen.ACTION_HIDDEN_BY_BLIND_STEP));
