@@ -1,7 +1,7 @@
 # The cases that JourneysIT plays, in the words of the pages.
 #
 #   policy, type      the partnership or template, and the name of its type of review
-#   main              true for the journey that the short suite plays
+#   main              true for the journeys that the short suite plays
 #   cases             how many are played side by side; 2 if it is not given
 #   age               of the person whom the case is about; 7 if it is not given
 #   answers           a pattern for a question, and its answer: an option, "all" options, the "last" option, a number of days from today,
@@ -48,9 +48,9 @@ journeys:
   stockport-learning-review:
     { policy: stockport, type: Case referred to the panel, main: true, press first: [Write the chronology], choose: [Multi-Agency Learning Review, Critical incident.*],
       answers: { Serious Case Review are likely: "No", ^Date of death: skip } }
-  kent-rapid-review: { policy: kent, type: Rapid Review, main: true, choose: ["No (further )?(review|action).*"] }
+  kent-rapid-review: { policy: kent, type: Rapid Review, choose: ["No (further )?(review|action).*"] }
   mk-child-rapid-review: { policy: mk-together, type: Rapid Review (child), main: true, choose: ["No (further )?(review|action).*"] }
-  dudley-rapid-review: { policy: dudley, type: Rapid Review, main: true, choose: ["No (further )?(review|action).*"], answers: { Reason for not following: any } }
+  dudley-rapid-review: { policy: dudley, type: Rapid Review, choose: ["No (further )?(review|action).*"], answers: { Reason for not following: any } }
   template-rapid-review: { policy: children-and-adults, type: "Rapid review of a child's case", choose: ["No (further )?(review|action).*"] }
 
   stockport-serious-case-review: { policy: stockport, type: Case referred to the panel, choose: [Death] }

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
  * Opens each page of the design load as each role, and compares its cost with a committed table.
  * {@code platform-core/docs/lists.md} says how to update the table and explain a failure.
  */
+@Tag("long")
 @Tag("database")
 @DisplayName("With cold case caches, in a partnership of 500 cases")
 class PageBudgetTest {

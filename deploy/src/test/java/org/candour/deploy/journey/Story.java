@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * What happens in one case, in the words of the pages. {@code journeys.yaml} explains the parts.
  *
- * @param main whether it is the partnership's main review, which the short suite plays
+ * @param main whether the short suite plays it
  */
 record Story(
     String name,
