@@ -199,11 +199,13 @@ class BackupCommandIT {
 
   /** Waits until the latest entry is covered by a signed tree head outside the database. */
   private void awaitSigned() throws Exception {
+    DatabaseClient database = new DatabaseClient(home);
+    // The process that seeded the demo signed less often, so its lease may have minutes to run.
+    database.query("delete from candour.lease where name = 'signed-heads'");
     long entries =
         Long.parseLong(
-            new DatabaseClient(home)
-                .query(
-                    "select count(*) from candour.journal_entry where partnership = 'mk-together'"));
+            database.query(
+                "select count(*) from candour.journal_entry where partnership = 'mk-together'"));
     TreeHeadDirectory heads = new TreeHeadDirectory(home.resolve("heads"));
     Polling.until(
         "the latest entry is signed",
