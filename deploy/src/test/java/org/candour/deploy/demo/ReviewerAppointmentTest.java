@@ -13,6 +13,7 @@ import static org.candour.deploy.fixture.Values.words;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -238,6 +239,29 @@ class ReviewerAppointmentTest {
     assertThat(casework.home().view(ivo).orElseThrow().tasks().dated())
         .noneMatch(row -> row.stepName().equals("Reply to a written request"));
     assertRefused(execute(ivo, reply), "not waiting for a reply");
+  }
+
+  @Test
+  void lists_say_that_a_review_has_no_reviewer_although_another_review_has_one() {
+    var untilDraft =
+        DemoFixture.scriptWith(MK, "publish-release")
+            .valueStream()
+            .takeWhile(line -> !line.path("step").asText().equals("draft-report"));
+    reference =
+        demo.run(MK, JsonSerialisation.MAPPER.createArrayNode().addAll(untilDraft.toList()));
+    var due =
+        new ProgressCommand.Extend(
+            REVIEW, "draft-report", "MK-I-10", LocalDate.of(2026, 9, 1), "Agreed.");
+    demo.onCase(MANAGER, reference, due);
+    assertThat(casework.lists().unassignedWork(MANAGER))
+        .extracting(row -> row.unassignedReason().orElseThrow())
+        .containsOnly("The invitation to this role has not been accepted yet");
+
+    removeReviewer();
+
+    assertThat(casework.lists().unassignedWork(MANAGER))
+        .extracting(ListRows.WorkRow::reference, ListRows.WorkRow::unassignedReason)
+        .containsOnly(tuple(reference, Optional.of("This role is vacant")));
   }
 
   @Test

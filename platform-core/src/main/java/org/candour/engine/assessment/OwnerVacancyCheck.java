@@ -37,16 +37,16 @@ public final class OwnerVacancyCheck {
     this(seats, day, post -> inAnyReview(post, seats));
   }
 
-  /**
-   * Creates the check for one review.
-   *
-   * @param holdings the appointments that fill each post in that review
-   */
-  public OwnerVacancyCheck(
+  private OwnerVacancyCheck(
       Owner.ResolutionContext seats, LocalDate day, Function<String, List<Holding>> holdings) {
     this.seats = seats;
     this.day = day;
     this.holdings = holdings;
+  }
+
+  /** Returns the check for one review, whose reviewer is not that of any other. */
+  public OwnerVacancyCheck in(ReviewRoles review) {
+    return new OwnerVacancyCheck(seats, day, review::holdings);
   }
 
   private static List<Holding> inAnyReview(String post, Owner.ResolutionContext seats) {

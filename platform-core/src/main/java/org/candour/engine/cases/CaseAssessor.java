@@ -266,9 +266,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
   private OwnerVacancyCheck responsible(
       Framework framework, CaseJournalIndex index, ReviewStatus review) {
     Authority then = caseFile.authorityAt(about);
-    return new OwnerVacancyCheck(
-        then.seats(framework, index.facts()),
-        then.day(),
-        new ReviewRoles(caseFile, review)::holdings);
+    return new OwnerVacancyCheck(then.seats(framework, index.facts()), then.day())
+        .in(new ReviewRoles(caseFile, review));
   }
 }

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueFilter;
+import org.candour.application.common.store.DueItem;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
@@ -25,7 +27,7 @@ record UnassignedWorkQuery(RequestContext request) {
 
   /** Returns the unassigned deadlines in the cases the caller can access, earliest first. */
   List<ListRows.WorkRow> due() {
-    return due(vacantOwnerCodes(all(), request.now()));
+    return due(DeadlineVacancies.at(request.now(), request, all()), item -> true);
   }
 
   /**
@@ -39,11 +41,11 @@ record UnassignedWorkQuery(RequestContext request) {
     List<Appointment> more = new ArrayList<>(without.all());
     more.add(appointment.withEnd(Optional.empty(), Optional.empty()));
     Appointments with = new Appointments(more);
-    Set<String> owing = vacantOwnerCodes(without, moment);
-    owing.removeAll(vacantOwnerCodes(with, moment));
+    DeadlineVacancies before = DeadlineVacancies.at(moment, request, with);
+    DeadlineVacancies after = DeadlineVacancies.at(moment, request, without);
     List<String> seats = new ArrayList<>(vacant(without.at(moment), LondonTime.dayOf(moment)));
     seats.removeAll(vacant(with.at(moment), LondonTime.dayOf(moment)));
-    return new ListRows.LeftVacant(seats, due(owing));
+    return new ListRows.LeftVacant(seats, due(after, item -> before.of(item).isEmpty()));
   }
 
   private Appointments all() {
@@ -62,7 +64,9 @@ record UnassignedWorkQuery(RequestContext request) {
         .toList();
   }
 
-  private List<ListRows.WorkRow> due(Set<String> owing) {
+  private List<ListRows.WorkRow> due(DeadlineVacancies vacancies, Predicate<DueItem> wanted) {
+    Set<String> owing = vacantOwnerCodes(vacancies.partnership());
+    vacancies.reviewerCodes().forEach(owing::add);
     WorkListQueries lists = new WorkListQueries(request);
     WorkRowMapper mapper = new WorkRowMapper(request, lists.owingScope().responsibleParty());
     return request
@@ -71,13 +75,13 @@ record UnassignedWorkQuery(RequestContext request) {
         .next(
             request.partnership(), lists.to(), DueFilter.all().owedBy(owing), 0, Integer.MAX_VALUE)
         .stream()
+        .filter(item -> vacancies.of(item).isPresent() && wanted.test(item))
         .map(mapper::of)
         .toList();
   }
 
-  /** Returns the codes of all possible owners that have no one appointed at the given instant. */
-  private Set<String> vacantOwnerCodes(Appointments appointments, Instant moment) {
-    OwnerVacancyCheck vacancies = WorkRowMapper.responsible(request, appointments, moment);
+  /** Returns the codes of all possible owners that have no one appointed. */
+  private Set<String> vacantOwnerCodes(OwnerVacancyCheck vacancies) {
     Set<String> codes = new TreeSet<>();
     for (Framework framework : request.data().history().versions()) {
       framework.posts().keySet().forEach(post -> codes.add("post:" + post));

@@ -15,9 +15,7 @@ import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.meetings.RecurringDutyCalculator;
-import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.CaseSubject;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
@@ -28,11 +26,9 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.Limit;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Lateness;
-import org.candour.engine.assessment.OwnerVacancyCheck;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskOwner;
-import org.candour.engine.validation.Authority;
 
 /**
  * Maps tasks and deadlines to work list rows.
@@ -40,16 +36,12 @@ import org.candour.engine.validation.Authority;
  * @param mine the codes of the task owners that the caller acts for
  * @param vacancies resolves who is available today to do the work
  */
-record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck vacancies) {
+record WorkRowMapper(RequestContext request, Set<String> mine, DeadlineVacancies vacancies) {
   WorkRowMapper(RequestContext request, Set<String> ownerCodes) {
-    this(request, ownerCodes, responsible(request, request.data().appointments(), request.now()));
-  }
-
-  /** Returns a resolver of who is available at an instant, given the appointments. */
-  static OwnerVacancyCheck responsible(
-      RequestContext request, Appointments appointments, Instant moment) {
-    Authority then = Authority.at(moment, request.data().history(), appointments);
-    return new OwnerVacancyCheck(then.seats(request.framework(), Facts.none()), then.day());
+    this(
+        request,
+        ownerCodes,
+        DeadlineVacancies.at(request.now(), request, request.data().appointments()));
   }
 
   /**
@@ -70,17 +62,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
 
   /** Maps a deadline to a row, noting whether it is unassigned. */
   ListRows.WorkRow of(DueItem item) {
-    ListRows.WorkRow row =
-        row(item).unassignedReason(vacancies.vacancyMessage(item.row().responsibleParty()));
-    return item.caseReference().isEmpty()
-        ? row
-        : row.of(
-            new ListRows.Task(
-                ListRows.Task.Kind.STEP,
-                item.row().review(),
-                item.row().step(),
-                initials(request, item.about()),
-                SubjectLabels.of(request, item.about())));
+    return linked(item).unassignedReason(vacancies.of(item));
   }
 
   /** Maps one of the caller's own dated tasks. */
@@ -98,7 +80,7 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
             due.before(),
             due.target() ? DueRow.AIM : "open");
     ListRows.WorkRow row =
-        of(new DueItem(item.caseId(), Optional.of(item.reference()), item.about(), deadline));
+        linked(new DueItem(item.caseId(), Optional.of(item.reference()), item.about(), deadline));
     return new ListRows.WorkRow(
         row.reference(),
         row.title(),
@@ -111,8 +93,21 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
         row.outside(),
         row.closed(),
         row.status(),
-        row.unassignedReason(),
+        vacancies.partnership().vacancyMessage(task.owner().code()),
         row.task());
+  }
+
+  private ListRows.WorkRow linked(DueItem item) {
+    ListRows.WorkRow row = row(item);
+    return item.caseReference().isEmpty()
+        ? row
+        : row.of(
+            new ListRows.Task(
+                ListRows.Task.Kind.STEP,
+                item.row().review(),
+                item.row().step(),
+                initials(request, item.about()),
+                SubjectLabels.of(request, item.about())));
   }
 
   /**
@@ -123,12 +118,12 @@ record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck
     String party = row.responsibleParty();
     boolean ofGroup = party.startsWith("body:");
     if (row.state().equals(DueRow.DORMANT)
-        || (ofGroup && vacancies.vacancyMessage(party).isPresent())) {
+        || (ofGroup && vacancies.partnership().vacancyMessage(party).isPresent())) {
       return false;
     }
     Optional<PersonId> chair =
         ofGroup && !row.step().equals(RecurringDutyCalculator.MEETING)
-            ? vacancies.soleChair(party.substring("body:".length()))
+            ? vacancies.partnership().soleChair(party.substring("body:".length()))
             : Optional.empty();
     return chair
         .map(request.person()::equals)
