@@ -485,6 +485,18 @@ reviews:
   }
 
   @Test
+  void tells_its_referrer_if_it_is_declined_after_being_accepted() {
+    String referral = fromPolice(ACCOUNT, false);
+    submit(form(referral), choices(form(referral)));
+    assertThat(desk.mail().toString()).contains("have accepted");
+
+    withdraw();
+    done(desk.decline("mo", "Already reviewed.", referral));
+
+    assertThat(desk.mail().toString()).contains("have declined");
+  }
+
+  @Test
   void leaves_no_task_if_its_review_ends_later_on_the_same_day() {
     AddReferralForm form = form(fromPolice(ACCOUNT, false));
     submit(form, choices(form));

@@ -43,8 +43,10 @@ public record PublicReferralNotifier(MailEnqueuer context) {
     return new ReferralAccess(context.partnership(), context.tx(), context.data(), context.now());
   }
 
+  /** Each outcome is sent once. An accepted referral can be withdrawn, and then declined. */
   public void decided(String reference, PersonId by) {
-    toReferrer(reference, by, OUTCOME);
+    var state = referrals().find(context.partnership(), reference).orElseThrow().state();
+    toReferrer(reference, by, state == PublicReferralRow.State.DECLINED ? "declined" : OUTCOME);
   }
 
   private void toReferrer(String reference, PersonId owner, String occurrence) {
