@@ -110,7 +110,7 @@ class CaseEntryDescriptionsTest {
       14 Attendance corrected at the Review Panel
       15 Entry 2 corrected | Corrected: The child died.
       16 Entry 3 corrected | The date was corrected.
-      17 Entry 4 corrected | Withdrawn because it was recorded in error.
+      17 Entry 4 corrected | The entry was withdrawn.
       18 Personal information erased | What happened, in entry 3.
       19 Scrutineer’s challenge
       20 Response to the challenge in entry 19 recorded

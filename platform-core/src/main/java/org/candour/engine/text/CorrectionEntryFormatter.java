@@ -32,7 +32,7 @@ record CorrectionEntryFormatter(CaseNames names) {
   private String corrects(String field) {
     return switch (field) {
       case Corrected.HAPPENED -> "The date was corrected.";
-      case Corrected.WITHDRAWN -> "Withdrawn because it was recorded in error.";
+      case Corrected.WITHDRAWN -> "The entry was withdrawn.";
       default -> "Corrected: " + FrameworkNames.field(names.framework(), field) + ".";
     };
   }

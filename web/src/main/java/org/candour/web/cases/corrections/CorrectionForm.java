@@ -194,7 +194,8 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
       picks.add(pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().when()));
     }
     if (entry.mayBeWithdrawn()) {
-      picks.add(pick(Corrected.WITHDRAWN, "The whole entry: it did not happen"));
+      String why = describeEntry().referral() ? "decide the referral again" : "it did not happen";
+      picks.add(pick(Corrected.WITHDRAWN, "The whole entry: " + why));
     }
     return picks;
   }
