@@ -271,7 +271,7 @@ class AnnualReportPaperTest {
     assertThat(paper(MK, 2012).passages())
         .contains(
             new Passage.Words(
-                "6 of 6 rapid reviews reached the national Panel within 15 working days."),
+                "6 of 6 rapid reviews reached the national Panel within 15 working days of referral."),
             new Passage.Words("Information sharing: 6 reviews."))
         .doesNotHaveAnyElementsOfTypes(Passage.Bars.class);
   }

@@ -146,10 +146,17 @@ public record PolicyWords(Figures figures) {
 
   private Share share(List<CountedRow> rows, String noun) {
     String verb = noun.equals(ReviewConcepts.ALWAYS_HELD) ? "completed" : "considered";
+    List<ReviewSummary> reviews = rows.stream().map(CountedRow::review).toList();
+    boolean toPanel = reviews.stream().allMatch(this::goesToNationalPanel);
+    // The Panel counts its own days from the notification, which may be long before the referral.
+    String from =
+        toPanel
+                && reviews.stream()
+                    .allMatch(each -> each.limit().orElseThrow().start().equals(each.received()))
+            ? " of referral"
+            : "";
     String work =
-        rows.stream().map(CountedRow::review).allMatch(this::goesToNationalPanel)
-            ? "reached the national Panel"
-            : Plural.choose(rows.size(), "was ", "were ") + verb;
+        toPanel ? "reached the national Panel" : Plural.choose(rows.size(), "was ", "were ") + verb;
     return new Share(
         CountedRow.matching(rows, row -> row.review().limitMetOn().isPresent()).size(),
         rows.size(),
@@ -158,10 +165,8 @@ public record PolicyWords(Figures figures) {
             Plural.choose(rows.size(), noun, noun + "s"),
             work,
             common(rows, review -> review.limit().orElseThrow().lengthText())
-                .filter(
-                    length ->
-                        rows.stream().map(CountedRow::review).noneMatch(this::runsFromAnotherStep))
-                .map("within "::concat)
+                .filter(length -> reviews.stream().noneMatch(this::runsFromAnotherStep))
+                .map(length -> "within " + length + from)
                 .orElse("on time")));
   }
 
