@@ -45,10 +45,24 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
       CommandOptions deciding,
       Ballot nurse,
       Map<String, Value> more) {
+    PanelFixture before = PanelFixture.appointed(db);
+    return on(before, referred(before), policy, deciding, nurse, more);
+  }
+
+  /** The same, for a case that has been referred. */
+  public static DecidedCase on(PanelFixture before, String reference) {
+    return on(before, reference, Northshire.FIRST, CommandOptions.now(), Ballot.AYE, Map.of());
+  }
+
+  private static DecidedCase on(
+      PanelFixture before,
+      String reference,
+      Framework policy,
+      CommandOptions deciding,
+      Ballot nurse,
+      Map<String, Value> more) {
     Map<String, Value> answers = new HashMap<>(more);
     answers.put("reasons", new Value.Text("It was serious."));
-    PanelFixture before = PanelFixture.appointed(db);
-    String reference = referred(before);
     AtInstant starts = new AtInstant(PanelFixture.TEN);
     String meeting = done(before.book(starts)).status().meeting();
     String item =
@@ -58,7 +72,7 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
       begins.arrive(meeting, member);
     }
     begins.execute(meeting, new AttendanceCommand.TakeChair(new PersonId("director")));
-    Casework decides = db.casework(policy, before.minutes(30)::now);
+    Casework decides = before.db().casework(policy, before.minutes(30)::now);
     done(
         decides
             .meetings()

@@ -392,7 +392,7 @@ class CaseAccessReasonsTest {
               summary.types(),
               any -> Set.of(PeopleFixtures.INSPECTOR),
               person -> false,
-              Map.of());
+              summary.leftAgenda());
       BodyFile bodyFile = sessions.bodyFile();
       BodyFile knowing =
           new BodyFile(

@@ -37,6 +37,7 @@ import org.candour.engine.retention.RetentionStatus;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 
 /** Builds the {@link CaseView} for a user. */
 public record CaseViewBuilder(RequestContext request) {
@@ -92,7 +93,7 @@ public record CaseViewBuilder(RequestContext request) {
         assessment,
         withVisibleLinks(visible, caseFile.journal()),
         visible.toDeclare().isEmpty()
-            ? links(id, caseFile.journal()).stream().filter(link -> isSeen(link, visible)).toList()
+            ? links(id, caseFile.journal(), whole).filter(link -> isSeen(link, visible)).toList()
             : List.of(),
         request.data().names(),
         visible.papers(),
@@ -180,14 +181,17 @@ public record CaseViewBuilder(RequestContext request) {
   }
 
   /** Listing a case on an agenda is recorded in its journal, so most cases need no query. */
-  private List<CaseView.MeetingLink> links(String id, List<JournalEntry> journal) {
+  private Stream<CaseView.MeetingLink> links(String id, Journal journal, Assessment whole) {
     return journal.stream()
             .noneMatch(entry -> entry.event() instanceof ProgressEvent.SittingPlanned)
-        ? List.of()
+        ? Stream.empty()
         : request.tx().meetings().ofCase(partnership(), id).stream()
             .filter(row -> !row.meeting().cancelled())
             .map(this::link)
-            .toList();
+            .filter(
+                link ->
+                    link.concluded()
+                        || !whole.decidedBefore(link.startsAt(), link.item(), journal));
   }
 
   private CaseView.MeetingLink link(CaseMeetingRow row) {

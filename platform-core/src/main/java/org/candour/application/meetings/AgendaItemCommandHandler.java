@@ -10,8 +10,6 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
-import org.candour.application.common.store.MeetingItemRow;
-import org.candour.application.common.store.MeetingRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.DecisionEvent;
@@ -71,29 +69,9 @@ record AgendaItemCommandHandler(
     List<JournalEntry> inBody = work.accept(bodyFile, journal, listed);
     PartnershipData.StoredJournal after =
         appendToBoth(row, caseJournal(row), planned, journal, inBody);
-    work.tx()
-        .meetings()
-        .upsert(
-            work.partnership(),
-            new MeetingRow(
-                work.body(),
-                status.meeting(),
-                status.startsAt().start(),
-                "called",
-                status.items().size() + 1));
-    work.tx()
-        .meetings()
-        .upsertItem(
-            work.partnership(),
-            itemRow(
-                status.meeting(), item, row.id(), listItem.review(), listItem.step(), "listed"));
+    work.saveMeeting(status.meeting(), status.startsAt(), "called", status.items().size() + 1);
+    work.saveItem(status.meeting(), item, row.id(), listItem.review(), listItem.step(), "listed");
     return after;
-  }
-
-  private MeetingItemRow itemRow(
-      String meeting, String item, String caseId, String review, String step, String state) {
-    return new MeetingItemRow(
-        work.body(), meeting, item, caseId, Optional.of(review), Optional.of(step), state);
   }
 
   /** Appends to the case and to the body, in subject id order. */
@@ -283,17 +261,7 @@ record AgendaItemCommandHandler(
             inCase.basedOnSitting().orElseThrow(), Optional.of(row.id()), status, bodyFile);
     RollbackException.refuseIfAny(conflicted);
     PartnershipData.StoredJournal after = appendToBoth(row, ofCase, inCase, journal, inBody);
-    work.tx()
-        .meetings()
-        .upsertItem(
-            work.partnership(),
-            itemRow(
-                status.meeting(),
-                item.item(),
-                item.caseId(),
-                item.review(),
-                item.step(),
-                "concluded"));
+    work.saveItem(status.meeting(), item, "concluded");
     return after;
   }
 }

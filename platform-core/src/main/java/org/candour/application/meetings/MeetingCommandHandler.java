@@ -20,6 +20,7 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.MeetingItemRow;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.summary.SummaryRepository;
@@ -85,8 +86,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
             journal,
             new MeetingEvent.MeetingCalled(meeting, startsAt, mode));
     PartnershipData.StoredJournal after = append(journal, entries);
-    tx().meetings()
-        .upsert(partnership(), new MeetingRow(body, meeting, startsAt.start(), "called", 0));
+    saveMeeting(meeting, startsAt, "called", 0);
     calendarChanged(startsAt.day());
     new RecurringDutyCalculator(partnership(), tx(), change().data(), now())
         .rebuildDeadlines(body, after);
@@ -111,6 +111,23 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
                   .max(Comparator.naturalOrder())
                   .orElse(LocalDate.EPOCH));
     }
+  }
+
+  void saveMeeting(String meeting, EventTime startsAt, String state, int items) {
+    tx().meetings()
+        .upsert(partnership(), new MeetingRow(body, meeting, startsAt.start(), state, items));
+  }
+
+  void saveItem(String meeting, MeetingStatus.ItemStanding item, String state) {
+    saveItem(meeting, item.item(), item.caseId(), item.review(), item.step(), state);
+  }
+
+  void saveItem(
+      String meeting, String item, String caseId, String review, String step, String state) {
+    MeetingItemRow row =
+        new MeetingItemRow(
+            body, meeting, item, caseId, Optional.of(review), Optional.of(step), state);
+    tx().meetings().upsertItem(partnership(), row);
   }
 
   MeetingInvitationNotifier invitations() {

@@ -13,8 +13,6 @@ import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.MeetingItemRow;
-import org.candour.application.common.store.MeetingRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -64,38 +62,19 @@ record MeetingRescheduler(
             item ->
                 new ProgressEvent.SittingCalledOff(
                     item.review(), item.step(), work.body(), status.meeting(), item.item()));
-    undecidedItems().forEach(this::noLongerListed);
+    undecidedItems()
+        .forEach(item -> work.saveItem(status.meeting(), item, MeetingService.CALLED_OFF));
     return updateProjections(after, status.startsAt(), MeetingService.CALLED_OFF);
   }
 
   private PartnershipData.StoredJournal updateProjections(
       PartnershipData.StoredJournal after, EventTime startsAt, String state) {
-    work.tx()
-        .meetings()
-        .upsert(
-            work.partnership(),
-            new MeetingRow(
-                work.body(), status.meeting(), startsAt.start(), state, status.items().size()));
+    work.saveMeeting(status.meeting(), startsAt, state, status.items().size());
     work.calendarChanged(Collections.min(List.of(status.startsAt().day(), startsAt.day())));
     new RecurringDutyCalculator(work.partnership(), work.tx(), work.change().data(), work.now())
         .rebuildDeadlines(work.body(), after);
     work.invitations().changed(work.body(), status.meeting(), after);
     return after;
-  }
-
-  private void noLongerListed(ItemStanding item) {
-    work.tx()
-        .meetings()
-        .upsertItem(
-            work.partnership(),
-            new MeetingItemRow(
-                work.body(),
-                status.meeting(),
-                item.item(),
-                item.caseId(),
-                Optional.of(item.review()),
-                Optional.of(item.step()),
-                MeetingService.CALLED_OFF));
   }
 
   /** Returns the undecided items, in case id order. */
@@ -118,9 +97,7 @@ record MeetingRescheduler(
     undecidedItems().stream()
         .filter(item -> !sortsBeforeBody(item))
         .forEach(item -> against.addAll(appendToCase(item, inCase.apply(item))));
-    if (!against.isEmpty()) {
-      throw RollbackException.refused(against.stream().distinct().toList());
-    }
+    RollbackException.refuseIfAny(against.stream().distinct().toList());
     return after;
   }
 

@@ -11,9 +11,15 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * The engine's result for one case: its status, deadlines and available actions, with reasons.
@@ -232,6 +238,32 @@ public record Assessment(
   /** Returns a step as its review's type defines it, even if its status is hidden. */
   public Optional<Step> stepDefinition(String review, String step) {
     return review(review).flatMap(found -> found.type().step(step));
+  }
+
+  /**
+   * Whether another meeting decided an agenda item after it was listed and before its own began.
+   */
+  public boolean decidedBefore(EventTime meeting, String item, Journal journal) {
+    SittingPlanned listed = null;
+    for (KnownEntry known : journal.active().toList()) {
+      if (known.event() instanceof SittingPlanned planned && planned.item().equals(item)) {
+        listed = planned;
+      } else if (listed != null
+          && known.latest().isBefore(meeting.start())
+          && decides(known.event(), listed)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean decides(JournalEvent event, SittingPlanned listed) {
+    Optional<Step> step = stepDefinition(listed.review(), listed.step());
+    return ReviewStepKey.from(event).equals(ReviewStepKey.from(listed))
+        && event.basedOnSitting().filter(at -> !at.meeting().equals(listed.meeting())).isPresent()
+        && ReviewJournalIndex.outcomeOf(event)
+            .flatMap(outcome -> step.filter(decision -> !decision.goesBack(outcome)))
+            .isPresent();
   }
 
   /** Returns the steps of every review, and the duties of the case itself. */

@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgendaEvent.ItemConcluded;
+import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -98,7 +101,7 @@ public record BodyFile(
    * @param types the review types by review id; a missing review's type is unknown
    * @param excludedAt who had a conflict of interest at an instant, and so stood aside
    * @param mustDeclare whether a person has yet to make the case's declarations
-   * @param setAside when each review that was replaced or opened by mistake ended
+   * @param leftAgenda whether an item is no longer for a meeting that starts at that time
    */
   public record CaseSummary(
       Facts facts,
@@ -106,7 +109,7 @@ public record BodyFile(
       Map<String, String> types,
       Function<Instant, Set<PersonId>> excludedAt,
       Predicate<PersonId> mustDeclare,
-      Map<String, Instant> setAside) {
+      BiPredicate<ItemListed, EventTime> leftAgenda) {
     public CaseSummary {
       versions = Map.copyOf(versions);
       types = Map.copyOf(types);
@@ -117,12 +120,12 @@ public record BodyFile(
     }
 
     private CaseSummary withConflictsToday() {
-      return new CaseSummary(facts, versions, types, any -> excluded(), mustDeclare, setAside);
+      return new CaseSummary(facts, versions, types, any -> excluded(), mustDeclare, leftAgenda);
     }
 
     /** Creates a summary without review types. */
     public CaseSummary(Facts facts, Map<String, Integer> versions) {
-      this(facts, versions, Map.of(), any -> Set.of(), person -> false, Map.of());
+      this(facts, versions, Map.of(), any -> Set.of(), person -> false, (item, starts) -> false);
     }
 
     /** Returns the summary of a case for which no data is available. */

@@ -30,7 +30,6 @@ import org.candour.domain.journal.MeetingEvent.MeetingMoved;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.decisions.ChairRules;
 import org.candour.engine.decisions.QuorumRules;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -126,25 +125,21 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         framework.register(), body, bodyFile.appointments(), called.startsAt().day());
   }
 
-  /** A review that ends before the meeting's day is over leaves the agenda, unless it was heard. */
+  /** An item that was heard stays on the agenda, whatever becomes of its review. */
   private List<ItemListed> listed(MeetingCalled called) {
     return bodyFile
         .journal()
         .active(ItemListed.class)
         .filter(item -> item.meeting().equals(called.meeting()))
         .filter(
-            item -> {
-              Instant ended = summary(item).setAside().get(item.review());
-              return ended == null
-                  || LondonTime.dayOf(ended).isAfter(called.startsAt().day())
-                  || concluded(item).isPresent();
-            })
+            item ->
+                concluded(item).isPresent()
+                    || !summary(item).leftAgenda().test(item, called.startsAt()))
         .toList();
   }
 
   private BodyFile.CaseSummary summary(ItemListed listed) {
-    BodyFile.CaseSummary summary = bodyFile.cases().get(listed.caseId());
-    return summary == null ? BodyFile.CaseSummary.unknown() : summary;
+    return bodyFile.cases().getOrDefault(listed.caseId(), BodyFile.CaseSummary.unknown());
   }
 
   /** Quorum, chair and votes follow the framework version of the item's review. */

@@ -166,6 +166,22 @@ class MeetingReschedulingTest {
   }
 
   @Test
+  void loses_a_case_that_an_earlier_meeting_decides(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(panel);
+    String earlier = Planned.called(panel, reference, at("2026-01-19T09:00:00Z"));
+    String later = Planned.called(panel, reference, LATER);
+
+    DecidedCase decided = DecidedCase.on(panel, reference);
+
+    assertEquals(0, decided.at().meeting("manager", later).status().items().size());
+    assertEquals(1, decided.at().meeting("manager", earlier).status().items().size());
+    assertEquals(
+        Set.of(earlier, decided.meeting()),
+        Set.copyOf(decided.now().meetings().stream().map(link -> link.meeting()).toList()));
+  }
+
+  @Test
   void once_called_off_keeps_the_date_of_another_scheduled_meeting(TestStore db) {
     Planned planned = Planned.on(db);
     done(planned.panel().book(LATER, planned.reference()));

@@ -32,7 +32,6 @@ public record MeetingLine(
   }
 
   private static List<MeetingLine> undecided(CaseView view) {
-
     return view.meetings().stream()
         .filter(link -> !isDecided(view, link))
         .map(
@@ -44,8 +43,6 @@ public record MeetingLine(
                     MeetingUrls.pack(view, m),
                     m.startsAt().start(),
                     m.startsAt().last()))
-        .distinct()
-        .sorted(Comparator.comparing(MeetingLine::starts).reversed())
         .toList();
   }
 }

@@ -360,11 +360,14 @@ public final class PartnershipData {
             .collect(Collectors.toMap(r -> r.review(), r -> r.type().id())),
         at -> AccessRecord.of(file.caseFile().journal().asOf(at)).excluded().keySet(),
         person -> Engine.mustDeclare(file.caseFile(), assessment, person),
-        assessment.reviews().stream()
-            .filter(ReviewStatus::isSetAside)
-            .collect(
-                Collectors.toMap(
-                    ReviewStatus::review, r -> r.closed().orElseThrow().when().start())));
+        (item, starts) ->
+            assessment.decidedBefore(starts, item.item(), file.caseFile().journal())
+                || assessment
+                    .review(item.review())
+                    .filter(ReviewStatus::isSetAside)
+                    .flatMap(ReviewStatus::closed)
+                    .filter(ended -> !ended.when().day().isAfter(starts.day()))
+                    .isPresent());
   }
 
   /** Returns the people who have an email address. */
