@@ -35,6 +35,7 @@ import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.WorkingCalendar.MeetingDay;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingDetails;
@@ -101,12 +102,13 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
    * @param day the earliest day that gained or lost a meeting
    */
   void calendarChanged(LocalDate day) {
-    List<LocalDate> meetings = change().data().calendar().meetings().get(body);
+    List<MeetingDay> meetings = change().data().calendar().meetings().get(body);
     if (meetings != null) {
       tx().repository(SummaryRepository.class)
           .invalidateSince(
               partnership(),
               meetings.stream()
+                  .map(MeetingDay::day)
                   .filter(day::isAfter)
                   .max(Comparator.naturalOrder())
                   .orElse(LocalDate.EPOCH));

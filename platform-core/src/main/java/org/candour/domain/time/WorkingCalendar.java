@@ -1,10 +1,10 @@
 package org.candour.domain.time;
 
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.TextStyle;
 import java.time.temporal.TemporalAdjusters;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +29,7 @@ public record WorkingCalendar(
     Map<LocalDate, String> closures,
     LocalDate knownUntil,
     Set<LocalDate> office,
-    Map<String, List<LocalDate>> meetings) {
+    Map<String, List<MeetingDay>> meetings) {
 
   public WorkingCalendar {
     closures = ClosedWeekdays.of(closures);
@@ -44,7 +44,7 @@ public record WorkingCalendar(
   }
 
   /** Returns a copy with these meeting dates. */
-  public WorkingCalendar meeting(Map<String, List<LocalDate>> days) {
+  public WorkingCalendar meeting(Map<String, List<MeetingDay>> days) {
     return new WorkingCalendar(name, version, closures, knownUntil, office, days);
   }
 
@@ -57,12 +57,8 @@ public record WorkingCalendar(
     return new WorkingCalendar(name, version, others, knownUntil, Set.of(), meetings);
   }
 
-  /** Returns the body's first meeting on or after this day. */
-  public Optional<LocalDate> nextMeeting(String body, LocalDate from) {
-    return meetings.getOrDefault(body, List.of()).stream()
-        .filter(day -> !day.isBefore(from))
-        .min(Comparator.naturalOrder());
-  }
+  /** The day of a meeting, and when the meeting was first put in the calendar. */
+  public record MeetingDay(LocalDate day, Instant added) {}
 
   public boolean isWorkingDay(LocalDate day) {
     return !isWeekend(day) && !closures.containsKey(day);

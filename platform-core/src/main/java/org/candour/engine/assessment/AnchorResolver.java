@@ -20,6 +20,7 @@ import org.candour.domain.pathway.DeadlineAnchor.StepPlanned;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.domain.time.WorkingCalendar.MeetingDay;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.assessment.TimeLimitCalculator.Anchored;
 
@@ -123,12 +124,12 @@ record AnchorResolver(
 
   private Optional<Anchored> meeting(NextMeeting next, EventTime after) {
     return next.anyOfIts()
-        ? calendar
-            .nextMeeting(next.body(), after.day())
-            .map(
-                day ->
-                    new Anchored(
-                        new OnDate(day), 0)) // comes from the calendar, not from a case entry
+        ? calendar.meetings().getOrDefault(next.body(), List.of()).stream()
+            .filter(meeting -> !meeting.day().isBefore(after.day()))
+            .sorted(Comparator.comparing(MeetingDay::day))
+            .filter(meeting -> !review.isExtra(next.body(), meeting))
+            .findFirst()
+            .map(meeting -> new Anchored(new OnDate(meeting.day()), 0)) // no case entry sets it
         : meeting(next.body(), after);
   }
 

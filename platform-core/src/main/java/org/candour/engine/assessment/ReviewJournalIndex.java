@@ -37,6 +37,7 @@ import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.WorkingCalendar.MeetingDay;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.validation.KnownEntry;
 
@@ -502,6 +503,16 @@ public final class ReviewJournalIndex {
     return known.event() instanceof SittingPlanned sittingPlanned
         ? Optional.of(new Planned(sittingPlanned.on(), known.sequence()))
         : Optional.empty();
+  }
+
+  /** Whether a meeting was added for other business when this review already had a later one. */
+  boolean isExtra(String body, MeetingDay meeting) {
+    ReviewJournalIndex then = new ReviewJournalIndex(opening, opened, version);
+    all.stream()
+        .filter(known -> known.entry().metadata().recorded().isBefore(meeting.added()))
+        .forEach(then::add);
+    return then.meetingsOf(body).stream().anyMatch(plan -> plan.on().day().isAfter(meeting.day()))
+        && meetingsOf(body).stream().noneMatch(plan -> plan.on().day().equals(meeting.day()));
   }
 
   /** Returns a body's meetings scheduled for this review, each with its latest date. */

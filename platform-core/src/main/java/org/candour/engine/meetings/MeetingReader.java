@@ -3,6 +3,7 @@ package org.candour.engine.meetings;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -30,6 +31,7 @@ import org.candour.domain.journal.MeetingEvent.MeetingMoved;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.WorkingCalendar.MeetingDay;
 import org.candour.engine.decisions.ChairRules;
 import org.candour.engine.decisions.QuorumRules;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -65,26 +67,29 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
    * Returns the days that deadlines count from. A day that was booked ahead and has passed still
    * counts if its meeting is then put off, so that late work stays late.
    */
-  public static List<LocalDate> deadlineDays(List<JournalEntry> journal) {
-    record Booking(LocalDate made, LocalDate day) {}
+  public static List<MeetingDay> deadlineDays(List<JournalEntry> journal) {
+    record Booking(LocalDate made, LocalDate day, Instant added) {}
     Map<String, Booking> booked = new HashMap<>();
-    List<LocalDate> days = new ArrayList<>();
+    List<MeetingDay> days = new ArrayList<>();
     for (JournalEntry entry : journal) {
       LocalDate on = entry.metadata().happened().day();
+      Instant recorded = entry.metadata().recorded();
       Booking former = null;
       if (entry.event() instanceof MeetingCalled called) {
-        booked.put(called.meeting(), new Booking(on, called.startsAt().day()));
+        booked.put(called.meeting(), new Booking(on, called.startsAt().day(), recorded));
       } else if (entry.event() instanceof MeetingMoved moved) {
-        former = booked.put(moved.meeting(), new Booking(on, moved.startsAt().day()));
+        former = booked.get(moved.meeting());
+        Instant added = former == null ? recorded : former.added();
+        booked.put(moved.meeting(), new Booking(on, moved.startsAt().day(), added));
       } else if (entry.event() instanceof MeetingCalledOff off) {
         former = booked.remove(off.meeting());
       }
       if (former != null && on.isAfter(former.day()) && !former.made().isAfter(former.day())) {
-        days.add(former.day());
+        days.add(new MeetingDay(former.day(), former.added()));
       }
     }
-    booked.values().forEach(booking -> days.add(booking.day()));
-    return days.stream().sorted().toList();
+    booked.values().forEach(booking -> days.add(new MeetingDay(booking.day(), booking.added())));
+    return days.stream().sorted(Comparator.comparing(MeetingDay::day)).toList();
   }
 
   /** Returns the ids of cancelled meetings. */

@@ -8,11 +8,13 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
@@ -55,11 +57,11 @@ class BodyCalendarDeadlineTest {
   private static final AtInstant THURSDAY = new AtInstant(Instant.parse("2026-01-29T10:00:00Z"));
   private static final AtInstant WEEK_AFTER = new AtInstant(Instant.parse("2026-02-05T10:00:00Z"));
 
-  private static Framework framework() {
+  private static Framework framework(String body) {
     ReviewType rapid = Northshire.FIRST.reviews().get("rapid");
     DeadlineAnchor next =
         new DeadlineAnchor.NextMeeting(
-            "board",
+            body,
             new DeadlineAnchor.Referral("the referral was received"),
             "the next meeting in the calendar of the Board",
             true);
@@ -97,8 +99,20 @@ class BodyCalendarDeadlineTest {
   /** A partnership that uses that policy. */
   private record Office(TestStore db, ReferenceDataCache cache) {
     static Office staffed(TestStore db) {
+      return staffed(db, "board");
+    }
+
+    static Office staffed(TestStore db, String body) {
       PanelFixture.appointed(db);
-      return new Office(db, TestStore.newCache(framework()));
+      return new Office(db, TestStore.newCache(framework(body)));
+    }
+
+    void bookPanel(int minute, AtInstant starts, String... references) {
+      var booking = new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM);
+      var items = Stream.of(references).map(Commands::listItem).toList();
+      Casework then =
+          new Casework(db.store(), cache, () -> TestStore.NOW.plusSeconds(60L * minute));
+      done(then.meetings().call(user(), booking, items, Commands.because("Agreed by the chair.")));
     }
 
     Casework casework() {
@@ -117,7 +131,7 @@ class BodyCalendarDeadlineTest {
     }
 
     Optional<LocalDate> due(String reference) {
-      return casework()
+      return new Casework(db.store(), cache, () -> TestStore.NOW.plusSeconds(600))
           .cases()
           .view(user(), reference)
           .orElseThrow()
@@ -217,6 +231,22 @@ class BodyCalendarDeadlineTest {
                 CommandOptions.now()));
 
     assertEquals(0, missedDeadlines(office));
+  }
+
+  @Test
+  void but_not_a_meeting_added_for_others_after_the_case_was_listed(TestStore db) {
+    Office office = Office.staffed(db, "panel");
+    String waiting = office.refer();
+    String urgent = office.refer();
+    String skipping = office.refer();
+
+    office.bookPanel(1, WEEK_AFTER, waiting, urgent);
+    office.bookPanel(2, THURSDAY, urgent);
+    office.bookPanel(3, WEEK_AFTER, skipping);
+
+    assertEquals(Optional.of(LocalDate.of(2026, 1, 29)), office.due(waiting));
+    assertEquals(Optional.of(LocalDate.of(2026, 1, 22)), office.due(urgent));
+    assertEquals(Optional.of(LocalDate.of(2026, 1, 22)), office.due(skipping));
   }
 
   private static int missedDeadlines(Office office) {

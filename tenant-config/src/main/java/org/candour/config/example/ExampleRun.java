@@ -34,6 +34,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.domain.time.WorkingCalendar.MeetingDay;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
@@ -159,9 +160,11 @@ final class ExampleRun {
   }
 
   CaseFile caseFile() {
-    Map<String, List<LocalDate>> meetings = new HashMap<>();
+    Map<String, List<MeetingDay>> meetings = new HashMap<>();
     held.forEach(
-        (body, all) -> meetings.put(body, all.stream().map(MeetingProgramme.Held::day).toList()));
+        (body, all) ->
+            meetings.put(
+                body, all.stream().map(m -> new MeetingDay(m.day(), Instant.MIN)).toList()));
     return new CaseFile(
         JournalSubject.ofCase(CASE), journal, history(), calendar.meeting(meetings), appointments);
   }

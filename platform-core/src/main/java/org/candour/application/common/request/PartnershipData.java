@@ -36,6 +36,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.domain.time.WorkingCalendar.MeetingDay;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
@@ -161,7 +162,7 @@ public final class PartnershipData {
     if (bodies.equals(days.meetings().keySet())) {
       return days;
     }
-    Map<String, List<LocalDate>> all = new HashMap<>();
+    Map<String, List<MeetingDay>> all = new HashMap<>();
     for (String body : bodies) {
       StoredJournal journal =
           referenceDataCache
