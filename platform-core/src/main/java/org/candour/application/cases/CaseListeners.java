@@ -23,6 +23,7 @@ final class CaseListeners {
           new ScrutinyReportCheck(),
           new ConfirmationProjector(),
           new LearningProjector(),
+          new AgendaProjector(),
           CaseListeners::protectSentReports,
           CaseListeners::enqueueMail,
           (context, update) ->

@@ -204,7 +204,7 @@ public record CaseViewBuilder(RequestContext request) {
         row.item().step().orElse(""),
         row.meeting().starts(),
         request.data().calendar().closed(LondonTime.dayOf(row.meeting().startsAt())),
-        !row.item().state().equals("listed"));
+        !row.item().isUnheard());
   }
 
   /** Returns the view of an accessible case, either now or as known at an instant. */

@@ -240,6 +240,16 @@ public record Assessment(
     return review(review).flatMap(found -> found.type().step(step));
   }
 
+  /** Whether an unheard item is no longer for a meeting that starts at this time. */
+  public boolean leftAgenda(String review, String item, EventTime starts, Journal journal) {
+    return decidedBefore(starts, item, journal)
+        || review(review)
+            .filter(ReviewStatus::isSetAside)
+            .flatMap(ReviewStatus::closed)
+            .filter(ended -> !ended.when().day().isAfter(starts.day()))
+            .isPresent();
+  }
+
   /**
    * Whether another meeting decided an agenda item after it was listed and before its own began.
    */

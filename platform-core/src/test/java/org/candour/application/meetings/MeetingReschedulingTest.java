@@ -175,6 +175,12 @@ class MeetingReschedulingTest {
     DecidedCase decided = DecidedCase.on(panel, reference);
 
     assertEquals(0, decided.at().meeting("manager", later).status().items().size());
+    assertEquals(
+        List.of(0),
+        decided.at().casework().lists().meetings(panel.user("manager")).stream()
+            .filter(row -> row.meeting().equals(later))
+            .map(row -> row.items())
+            .toList());
     assertEquals(1, decided.at().meeting("manager", earlier).status().items().size());
     assertEquals(
         Set.of(earlier, decided.meeting()),

@@ -41,7 +41,6 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.MeetingReader;
@@ -362,13 +361,7 @@ public final class PartnershipData {
         at -> AccessRecord.of(file.caseFile().journal().asOf(at)).excluded().keySet(),
         person -> Engine.mustDeclare(file.caseFile(), assessment, person),
         (item, starts) ->
-            assessment.decidedBefore(starts, item.item(), file.caseFile().journal())
-                || assessment
-                    .review(item.review())
-                    .filter(ReviewStatus::isSetAside)
-                    .flatMap(ReviewStatus::closed)
-                    .filter(ended -> !ended.when().day().isAfter(starts.day()))
-                    .isPresent());
+            assessment.leftAgenda(item.review(), item.item(), starts, file.caseFile().journal()));
   }
 
   /** Returns the people who have an email address. */

@@ -10,4 +10,17 @@ public record MeetingItemRow(
     String caseId,
     Optional<String> review,
     Optional<String> step,
-    String state) {}
+    String state) {
+  /** Whether its review was set aside, or another meeting decided it first. */
+  public boolean hasLeft() {
+    return state.equals("left");
+  }
+
+  public boolean isUnheard() {
+    return state.equals("listed") || hasLeft();
+  }
+
+  public MeetingItemRow withLeft(boolean left) {
+    return new MeetingItemRow(body, meeting, item, caseId, review, step, left ? "left" : "listed");
+  }
+}
