@@ -2,7 +2,6 @@ package org.candour.engine.cases;
 
 import java.time.LocalDate;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
@@ -77,17 +76,10 @@ record PublicationValidator(
   }
 
   private Optional<Target> target(PublicationEvent event, ReleaseStatus status) {
-    return context
-        .assessment()
-        .review(event.review())
-        .flatMap(
-            review ->
-                review
-                    .step(event.step())
-                    .flatMap(
-                        step ->
-                            PublicationRules.of(step.step())
-                                .map(rules -> new Target(review, step, rules, status))));
+    Optional<ReviewStatus> review = context.assessment().review(event.review());
+    Optional<StepStatus> step = review.flatMap(found -> found.step(event.step()));
+    return step.flatMap(found -> PublicationRules.of(found.step()))
+        .map(rules -> new Target(review.orElseThrow(), step.orElseThrow(), rules, status));
   }
 
   private void validateDraft(PublicationEvent event, Target target) {
@@ -148,13 +140,7 @@ record PublicationValidator(
         caseFile
             .frameworks()
             .themes(context.authority().day())
-            .validate(
-                draft.themes(),
-                target
-                    .status()
-                    .latest()
-                    .map(edition -> edition.content().themes())
-                    .orElse(List.of())));
+            .validate(draft.themes(), target.status().themes()));
     requireLine(draft, PublicationEvent.TITLE, "Public title", true);
     requireText(draft, PublicationEvent.SUMMARY, "Enter a summary.");
     requireLine(draft, PublicationEvent.OTHER_NAMES, "Other names to search for", false);
@@ -256,12 +242,12 @@ record PublicationValidator(
       result.addViolation(
           Reason.input(PublicationEvent.ADDRESS, "Enter a web address that starts with https://"));
     }
+    var checklist =
+        new PublicationChecklist(target.review(), target.step(), context.happened().day());
     if (target.status().editions().isEmpty() && !context.reported()) {
-      requireFamilyPrepared(target);
+      requireFamilyPrepared(checklist);
     }
-    new PublicationChecklist(target.review(), target.step(), context.happened().day())
-        .holds(caseFile, context.assessment().facts())
-        .forEach(this::validateHold);
+    checklist.holds(caseFile, context.assessment().facts()).forEach(this::validateHold);
   }
 
   /** A past event, or a released client's act, goes ahead with a note. */
@@ -276,13 +262,11 @@ record PublicationValidator(
   /**
    * A family must not learn of a report from the news, so going ahead without them takes a reason.
    */
-  private void requireFamilyPrepared(Target target) {
+  private void requireFamilyPrepared(PublicationChecklist checklist) {
     if (caseFile.contacts().in(StepItems.ForEach.FAMILY_MEMBER).isEmpty()) {
       return;
     }
-    for (Step owed :
-        new PublicationChecklist(target.review(), target.step(), context.happened().day())
-            .familyContactOwed()) {
+    for (Step owed : checklist.familyContactOwed()) {
       result.addViolation(
           Reason.of(
                   owed.rule().at(Enforcement.REFUSE_UNLESS_REASON),
@@ -304,8 +288,10 @@ record PublicationValidator(
     requireText(event, PublicationEvent.REASON, "Enter why it is being withdrawn.");
     Optional<PublicationRules> rules = target.map(Target::rules);
     Optional<String> early =
-        rules
-            .flatMap(found -> status.earliestRemoval(found, caseFile.calendar()))
+        status
+            .firstPublished()
+            .filter(day -> rules.isPresent())
+            .flatMap(day -> ReleaseStatus.earliestRemoval(rules.get(), day, caseFile.calendar()))
             .filter(context.happened().day()::isBefore)
             .map(day -> "It must stay public until " + LondonTime.format(day) + ".");
     if (event.urgent()) {

@@ -142,6 +142,10 @@ public record ReleaseStatus(
     return editions.stream().reduce((earlier, later) -> later);
   }
 
+  public List<String> themes() {
+    return latest().map(edition -> edition.content().themes()).orElse(List.of());
+  }
+
   /** Returns the edition that is public now. */
   public Optional<Edition> live() {
     return latest().filter(edition -> withdrawal.isEmpty());
@@ -165,10 +169,8 @@ public record ReleaseStatus(
     return rules.staysFor().map(period -> period.from(new OnDate(published), calendar).day());
   }
 
-  /** Returns that day for this release. A corrected edition does not start the period again. */
-  public Optional<LocalDate> earliestRemoval(PublicationRules rules, WorkingCalendar calendar) {
-    return editions.stream()
-        .findFirst()
-        .flatMap(first -> earliestRemoval(rules, first.day(), calendar));
+  /** Returns the day from which that period runs. A corrected edition does not start it again. */
+  public Optional<LocalDate> firstPublished() {
+    return editions.stream().findFirst().map(Edition::day);
   }
 }

@@ -142,12 +142,8 @@ final class PublicationViewBuilder {
             .filter(draft -> manages)
             .map(draft -> checkers(review, step, draft))
             .orElse(List.of()),
-        status
-            .earliestRemoval(rules, request.data().calendar())
-            .or(
-                () ->
-                    ReleaseStatus.earliestRemoval(
-                        rules, authority.day(), request.data().calendar())),
+        ReleaseStatus.earliestRemoval(
+            rules, status.firstPublished().orElse(authority.day()), request.data().calendar()),
         manages,
         owns);
   }

@@ -35,8 +35,6 @@ public record PrepareReleasePage(
     boolean forAgencies = release.rules().toEveryAgency();
     String firstHeading = forAgencies ? "Prepare the bulletin" : "Prepare the publication";
     boolean acceptsAttachment = CorrectionGuide.files(view, release).alwaysRequired().isEmpty();
-    List<String> currentThemes =
-        release.status().latest().map(edition -> edition.content().themes()).orElse(List.of());
     return new PrepareReleasePage(
         CaseHeader.of(view, "/report"),
         correction ? "Prepare a corrected edition" : firstHeading,
@@ -46,7 +44,7 @@ public record PrepareReleasePage(
         release.offered().stream().map(file -> fileOption(release, file)).toList(),
         acceptsAttachment ? PublicationUrls.attach(view, release) : "",
         CorrectionGuide.of(view, release),
-        CheckboxOptions.ofThemes(publication.themes(), currentThemes),
+        CheckboxOptions.ofThemes(publication.themes(), release.status().themes()),
         forAgencies,
         release.rules().namesReviewer(),
         correction);

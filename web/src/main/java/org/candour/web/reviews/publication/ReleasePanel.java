@@ -222,26 +222,15 @@ public record ReleasePanel(
   private static List<String> editions(CaseView view, ReleaseStatus status) {
     List<String> lines = new ArrayList<>();
     for (ReleaseStatus.Edition edition : status.editions()) {
-      lines.add(
-          ("Edition "
-                  + (lines.size() + 1)
-                  + " published "
-                  + by(view, edition.entry())
-                  + ". "
-                  + edition.content().editionNote())
-              .strip());
+      String act = "Edition " + (lines.size() + 1) + " published ";
+      lines.add((act + by(view, edition.entry()) + ". " + edition.content().editionNote()).strip());
     }
-    status
-        .withdrawal()
-        .ifPresent(
-            entry ->
-                lines.add(
-                    (((PublicationEvent.ReleaseWithdrawn) entry.event()).urgent()
-                            ? "Withdrawn urgently "
-                            : "Withdrawn ")
-                        + by(view, entry)
-                        + ". "
-                        + entry.event().textOf(PublicationEvent.REASON)));
+    if (status.withdrawal().isPresent()) {
+      JournalEntry entry = status.withdrawal().get();
+      var event = (PublicationEvent.ReleaseWithdrawn) entry.event();
+      String act = event.urgent() ? "Withdrawn urgently " : "Withdrawn ";
+      lines.add(act + by(view, entry) + ". " + event.textOf(PublicationEvent.REASON));
+    }
     return lines;
   }
 
