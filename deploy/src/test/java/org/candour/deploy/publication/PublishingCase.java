@@ -132,7 +132,7 @@ public final class PublishingCase extends TestNode {
     return review;
   }
 
-  PublishingCase(
+  public PublishingCase(
       InstallationFixture installation, String suffix, UnaryOperator<String> policyChange) {
     super(installation, Instant.parse("2026-06-01T09:00:00Z"));
     partnership = new PartnershipId("north-" + PARTNERSHIPS.incrementAndGet() + suffix);

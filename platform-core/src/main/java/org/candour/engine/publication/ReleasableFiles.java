@@ -59,19 +59,19 @@ public record ReleasableFiles(
 
   /** Whether a file was attached to the step, but cannot replace the document. */
   public boolean hasUnusableAttachment() {
-    return alwaysRequired().isPresent()
-        && attachedToStep(new ReviewDocuments(review, entries)).findAny().isPresent();
+    return alwaysRequired().isPresent() && attachedToStep().findAny().isPresent();
   }
 
   /** Returns the version of the document that is newer than the approved one, if there is one. */
   public Optional<DocumentVersion> awaitingSignOff() {
-    return document()
-        .flatMap(this::approved)
-        .flatMap(
-            approved ->
-                new ReviewDocuments(review, entries)
-                    .latest(approved.document(), Optional.empty())
-                    .filter(latest -> latest.number() > approved.number()));
+    Optional<DocumentVersion> approved = document().flatMap(this::approved);
+    return approved
+        .flatMap(version -> documents().latest(version.document(), Optional.empty()))
+        .filter(latest -> latest.number() > approved.orElseThrow().number());
+  }
+
+  private ReviewDocuments documents() {
+    return new ReviewDocuments(review, entries);
   }
 
   private Optional<ReviewDocument> document() {
@@ -113,7 +113,7 @@ public record ReleasableFiles(
 
   /** Returns the version of a document that is signed off, or final if it needs no sign-off. */
   public Optional<DocumentVersion> approved(ReviewDocument document) {
-    return new ReviewDocuments(review, entries).issued(document);
+    return documents().issued(document);
   }
 
   /**
@@ -121,27 +121,33 @@ public record ReleasableFiles(
    * out, and the files attached to the step itself are offered in its place.
    */
   public List<Releasable> all(Optional<String> answer) {
-    ReviewDocuments documents = new ReviewDocuments(review, entries);
     boolean withDocument = required(answer).isPresent();
     Stream<Releasable> approved =
         ReviewDocument.of(review.type()).stream()
             .filter(document -> !document.isPerAgency())
-            .filter(
-                document -> isMain(document) ? withDocument : documents.needsSignOff(document.id()))
+            .filter(document -> isMain(document) ? withDocument : needsSignOff(document))
             .sorted(Comparator.comparing(document -> !isMain(document)))
-            .flatMap(
-                document ->
-                    approved(document).stream()
-                        .map(
-                            version ->
-                                new Releasable(
-                                    version.sequence(),
-                                    document.name(),
-                                    Optional.of(version.number()))));
+            .flatMap(document -> releasable(document).stream());
     Set<Long> restricted = restrictedFiles();
-    return Stream.concat(approved, withDocument ? Stream.empty() : attachedToStep(documents))
+    return Stream.concat(approved, withDocument ? Stream.empty() : attachedToStep())
         .filter(file -> !restricted.contains(file.sequence()))
         .toList();
+  }
+
+  private Optional<Releasable> releasable(ReviewDocument document) {
+    return approved(document)
+        .map(file -> new Releasable(file.sequence(), document.name(), Optional.of(file.number())));
+  }
+
+  /** Returns the required document, or else the only file attached to the step since a draft. */
+  public Optional<Long> intended(Optional<ReleaseDraft> draft) {
+    Optional<ReviewDocument> document = required(draft.flatMap(last -> last.event().answer()));
+    if (document.isPresent()) {
+      return approved(document.get()).map(DocumentVersion::sequence);
+    }
+    long since = draft.map(ReleaseDraft::number).orElse(0L);
+    List<Long> added = attachedToStep().map(Releasable::sequence).filter(at -> at > since).toList();
+    return added.size() == 1 ? Optional.of(added.get(0)) : Optional.empty();
   }
 
   /** Returns the entries that attach a restricted file, or another copy of one. */
@@ -159,9 +165,9 @@ public record ReleasableFiles(
   }
 
   /** A copy of a document is not offered, so that attaching it again cannot bypass its sign-off. */
-  private Stream<Releasable> attachedToStep(ReviewDocuments documents) {
+  private Stream<Releasable> attachedToStep() {
     Set<String> hashes =
-        documents.versions().stream().map(DocumentVersion::sha256).collect(Collectors.toSet());
+        documents().versions().stream().map(DocumentVersion::sha256).collect(Collectors.toSet());
     List<KnownEntry> attached =
         entries.stream()
             .filter(KnownEntry::isActive)
@@ -187,29 +193,22 @@ public record ReleasableFiles(
 
   /** Whether the document was signed off outside the service, and nobody has attached it yet. */
   private boolean awaitsFile(ReviewDocument document) {
-    ReviewDocuments documents = new ReviewDocuments(review, entries);
-    return documents.latest(document.id(), Optional.empty()).isEmpty()
-        && documents.signOffs(document.id()).stream().anyMatch(StepStatus::doneOutside);
+    return documents().latest(document.id(), Optional.empty()).isEmpty()
+        && documents().signOffs(document.id()).stream().anyMatch(StepStatus::doneOutside);
   }
 
-  boolean needsSignOff(ReviewDocument document) {
-    return new ReviewDocuments(review, entries).needsSignOff(document.id());
+  public boolean needsSignOff(ReviewDocument document) {
+    return documents().needsSignOff(document.id());
   }
 
   private Reason notApproved(ReviewDocument document) {
+    String name = "“" + document.name() + "”";
+    String needed = needsSignOff(document) ? "signed off." : "completed.";
     return awaitsFile(document)
         ? Reason.input(
-                "files",
-                "“"
-                    + document.name()
-                    + "” was signed off outside Candour, and has not been attached.")
+                "files", name + " was signed off outside Candour, and has not been attached.")
             .withRemedy("Attach the signed-off version on the case’s Documents tab.")
-        : Reason.input(
-            "files",
-            "“"
-                + document.name()
-                + "” has not been "
-                + (needsSignOff(document) ? "signed off." : "completed."));
+        : Reason.input("files", name + " has not been " + needed);
   }
 
   /** Returns why a draft's files cannot be published now; empty if they can. */

@@ -260,6 +260,35 @@ class PublicationPagesTest {
   }
 
   @Test
+  void a_document_that_the_policy_does_not_publish_is_offered_but_not_selected() {
+    PublishingCase other =
+        new PublishingCase(
+            installation,
+            "",
+            policy -> policy.replaceAll(" +(document: report|without the document if: .*)\n", ""));
+    other.signedOff("Child A", "whole");
+
+    assertThat(other.release().offered()).hasSize(1);
+    assertThat(
+            PrepareReleaseForm.initial(other.view("mo").caseView(), other.release()).all("files"))
+        .isEmpty();
+  }
+
+  @Test
+  void an_attachment_is_not_selected_once_left_out_or_among_several() {
+    review.signedOff("Child A", "summary");
+    attachToStep();
+    done(review.prepare("Child A"));
+    assertThat(prepareForm()).doesNotContain("\" checked");
+
+    for (String name : List.of("One.txt", "Two.txt")) {
+      review.attach(
+          PublishingCase.STEP, Optional.empty(), name, name.getBytes(StandardCharsets.UTF_8));
+    }
+    assertThat(prepareForm()).doesNotContain("\" checked");
+  }
+
+  @Test
   void a_corrected_edition_does_not_start_with_a_withdrawn_file() {
     long report = review.published();
     String selected = "value=\"" + report + "\" checked";

@@ -6,7 +6,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.documents.DocumentVersion;
-import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.publication.ReleasableFiles;
 import org.candour.web.reviews.documents.DocumentUrls;
 
@@ -38,7 +37,7 @@ public record CorrectionGuide(
     return new CorrectionGuide(
         document.name(),
         DocumentUrls.page(view, files.review().review(), document.id()),
-        new ReviewDocuments(files.review(), files.entries()).needsSignOff(document.id()),
+        files.needsSignOff(document),
         files.awaitingSignOff().map(DocumentVersion::number).map(Object::toString).orElse(""),
         files.hasUnusableAttachment());
   }

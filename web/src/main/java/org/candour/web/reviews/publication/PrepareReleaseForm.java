@@ -64,7 +64,7 @@ final class PrepareReleaseForm {
     FormData data =
         source.isPresent() ? fromDraft(source.get()) : fromCase(view, release.review().review());
     return data.with(EDITION_NOTE.name(), status.draft().map(ReleaseDraft::editionNote).orElse(""))
-        .with(FILES.name(), selectedFiles(release, source));
+        .with(FILES.name(), selectedFiles(view, release, source));
   }
 
   private static FormData fromDraft(ReleaseDraft draft) {
@@ -91,16 +91,15 @@ final class PrepareReleaseForm {
   }
 
   /** A file that was withdrawn is not selected until the user has chosen it again. */
-  private static List<String> selectedFiles(ReleaseView release, Optional<ReleaseDraft> source) {
+  private static List<String> selectedFiles(
+      CaseView view, ReleaseView release, Optional<ReleaseDraft> source) {
     List<Long> selected = new ArrayList<>();
     source.ifPresent(draft -> selected.addAll(draft.event().files()));
-    if (release.draftFiles().isEmpty() && !release.offered().isEmpty()) {
-      selected.add(release.offered().get(0).file().sequence());
-    }
+    CorrectionGuide.files(view, release).intended(source).ifPresent(selected::add);
     long withdrawal = release.status().withdrawal().map(JournalEntry::sequence).orElse(0L);
     if (source.filter(draft -> draft.number() < withdrawal).isPresent()) {
       selected.removeAll(release.withdrawnFiles());
     }
-    return selected.stream().map(Object::toString).toList();
+    return selected.stream().distinct().map(Object::toString).toList();
   }
 }
