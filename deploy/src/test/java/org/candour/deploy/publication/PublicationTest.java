@@ -194,6 +194,42 @@ class PublicationTest {
     done(review.publish(false, "https://www.example.org/a"));
   }
 
+  @Test
+  void a_version_signed_off_after_the_notice_is_published_only_with_a_reason() {
+    review.attachReport("Version one");
+    done(review.record("mo", PublishingCase.step("write", Map.of()), CommandOptions.now()));
+    review.signOff("whole");
+    long second = review.attachReport("Version two");
+    done(review.record("mo", PublishingCase.step("notice", Map.of()), CommandOptions.now()));
+    review.waitDays(7);
+    assertThat(missing()).isEmpty();
+
+    review.signOff("whole");
+    review.confirmed("Child A", second);
+    done(review.publicPage.turn(review.user("mo"), true));
+    assertThat(missing()).containsExactly("Share version 2, and say so when you publish");
+    assertThat(refusal(review.publish(true, ""))).contains("has changed since “Ministry told”");
+
+    var publish =
+        new PublicationCommand.PublishRelease(REVIEW, STEP, review.draft(), true, "", Map.of());
+    var withReason =
+        new CommandOptions(
+            EntryBasis.ACT,
+            Optional.empty(),
+            Optional.of("Sent again."),
+            Optional.empty(),
+            Optional.empty());
+    done(review.publications.execute(review.user("mo"), review.reference, publish, withReason));
+  }
+
+  @Test
+  void a_version_signed_off_before_the_notice_is_not_held() {
+    review.attachReport("Version one");
+    review.signedOff("Version two", "whole");
+    review.waitDays(7);
+    assertThat(missing()).isEmpty();
+  }
+
   private List<String> missing() {
     return review.release().checklist().stream()
         .filter(item -> item.state() == PublicationChecklist.State.MISSING)

@@ -92,10 +92,13 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
    */
   public Optional<DocumentVersion> approved(String document) {
     List<StepStatus> all = signOffs(document);
+    if (all.stream().anyMatch(step -> isLast(step, all) && signedOffAt(step, document).isEmpty())) {
+      return Optional.empty();
+    }
     List<List<DocumentVersion>> approvals =
         all.stream()
             // An older client may have recorded an earlier sign-off without a version.
-            .filter(step -> isLast(step, all) || signedOffAt(step, document).isPresent())
+            .filter(step -> signedOffAt(step, document).isPresent())
             .map(step -> approvedAt(step, document))
             .toList();
     return approvals.stream()
@@ -104,21 +107,34 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         .reduce((earlier, later) -> later);
   }
 
-  /** Returns each version that a step has signed off, in order; none unless its sign-off stands. */
+  /** Returns each version that a step has signed off, in order. */
   private List<DocumentVersion> approvedAt(StepStatus step, String document) {
     Optional<ReviewStepKey> key = Optional.of(new ReviewStepKey(review.review(), step.step().id()));
-    return signedOffAt(step, document).isEmpty()
-        ? List.of()
-        : entries.stream()
-            .filter(known -> known.isActive() && ReviewStepKey.from(known.event()).equals(key))
-            .filter(
-                known ->
-                    known.event() instanceof ProgressEvent.StepDone
-                        || ReviewJournalIndex.outcomeOf(known.event())
-                            .filter(outcome -> approves(step.step(), outcome))
-                            .isPresent())
-            .flatMap(known -> signedBy(known, step.step(), document).stream())
+    return entries.stream()
+        .filter(known -> known.isActive() && ReviewStepKey.from(known.event()).equals(key))
+        .filter(
+            known ->
+                known.event() instanceof ProgressEvent.StepDone
+                    || ReviewJournalIndex.outcomeOf(known.event())
+                        .filter(outcome -> approves(step.step(), outcome))
+                        .isPresent())
+        .flatMap(known -> signedBy(known, step.step(), document).stream())
+        .toList();
+  }
+
+  /** Whether a step was completed while only other versions were attached, or signed off. */
+  public boolean cameAfter(DocumentVersion version, StepStatus step) {
+    List<KnownEntry> earlier =
+        entries.stream()
+            .filter(known -> known.sequence() < step.sequence().orElse(0L))
+            .filter(known -> !known.happened().day().isAfter(step.met().orElseThrow().day()))
             .toList();
+    ReviewDocuments then = new ReviewDocuments(review, earlier);
+    return Stream.concat(
+            Stream.of(then.versions(version.document(), version.agency())),
+            signOffs(version.document()).stream()
+                .map(at -> then.approvedAt(at, version.document())))
+        .anyMatch(versions -> !versions.isEmpty() && !versions.contains(version));
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
@@ -23,6 +24,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.family.Family;
 
 /** Lists what the policy requires before a step publishes. */
@@ -70,7 +72,25 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
         && caseFile.contacts().overlooksAdult(family, today)) {
       holds.add(hold("Contact the subject, or say why you will not", Contacts.ADULT_OVERLOOKED));
     }
+    ReviewDocuments documents = ReviewDocuments.of(review, caseFile.journal());
+    Optional<DocumentVersion> issued = report().flatMap(documents::issued);
+    for (StepStatus other : review.steps()) {
+      if (issued.isPresent() && gaveNotice(other) && documents.cameAfter(issued.get(), other)) {
+        String name = "Share version " + issued.get().number() + ", and say so when you publish";
+        holds.add(hold(name, "The report has changed since “" + other.step().doneName() + "”."));
+      }
+    }
     return holds;
+  }
+
+  /** Whether a step told an outside party of the report, ahead of a publication still to come. */
+  private boolean gaveNotice(StepStatus other) {
+    return !step.isDone()
+        && other.met().isPresent()
+        && followsReport(other)
+        && comesFirst(other)
+        && other.step() instanceof Step.Obligation duty
+        && duty.recipients().stream().anyMatch(Owner.Outside.class::isInstance);
   }
 
   private Item hold(String name, String detail) {
@@ -117,14 +137,18 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
 
   /** Contact with the family that is owed once the report is signed off. */
   private boolean isAboutTheFinishedReport(StepStatus other) {
-    return other.step().items().isFor(StepItems.ForEach.FAMILY_MEMBER)
-        && ReviewDocument.of(review.type()).stream()
-            .filter(
-                document ->
-                    PublicationRules.of(step.step())
-                        .flatMap(PublicationRules::document)
-                        .equals(Optional.of(document.id())))
-            .anyMatch(document -> review.type().precedes(document.step().id(), other.step().id()));
+    return other.step().items().isFor(StepItems.ForEach.FAMILY_MEMBER) && followsReport(other);
+  }
+
+  private Optional<ReviewDocument> report() {
+    return PublicationRules.of(step.step())
+        .flatMap(PublicationRules::document)
+        .flatMap(id -> ReviewDocument.find(review.type(), id));
+  }
+
+  private boolean followsReport(StepStatus other) {
+    return report().stream()
+        .anyMatch(document -> review.type().precedes(document.step().id(), other.step().id()));
   }
 
   private boolean comesFirst(StepStatus other) {
