@@ -25,6 +25,7 @@ import org.candour.web.assurance.learning.EarlierPanel;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Badge;
 import org.candour.web.common.ReasonView;
+import org.candour.web.reviews.reports.ReportSummary;
 
 /**
  * View model of a case's Actions and learning tab: each recommendation with its actions, the
@@ -38,6 +39,7 @@ public record ActionPlanPage(
     List<Part> parts,
     List<Duty> notifications,
     String add,
+    List<ReportSummary> reports,
     CaseLearningPanel learning) {
 
   /**
@@ -108,6 +110,9 @@ public record ActionPlanPage(
         parts,
         notifications(view),
         add,
+        view.assessment().reviews().stream()
+            .flatMap(review -> ReportSummary.of(view, review).stream())
+            .toList(),
         learning.map(CaseLearningPanel::of).orElse(CaseLearningPanel.NONE));
   }
 

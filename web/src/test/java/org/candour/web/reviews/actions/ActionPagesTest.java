@@ -115,6 +115,17 @@ class ActionPagesTest {
   }
 
   @Test
+  void lead_from_an_empty_plan_to_the_recommendations_in_the_report() {
+    CaseView view = CasePageFixture.first(scenes -> scenes.type.report().isPresent()).view();
+    String html =
+        rendered(
+            "actions/plan.vm",
+            ActionPlanPage.of(view, List.of(), Optional.empty(), Optional.empty(), TODAY));
+    assertTrue(html.contains("/reviews/review-1/report/actions\""), html);
+    assertTrue(html.contains("The action plan is empty."), html);
+  }
+
+  @Test
   void show_each_recommendation_above_its_actions_and_who_is_told_by_the_policy() {
     CaseView view = planned(true);
     String html =
