@@ -64,6 +64,19 @@ class CaseLevelDutiesTest {
     return Northshire.withCaseDuties(base, told, death);
   }
 
+  @Test
+  void adds_no_full_stop_to_the_question_that_a_duty_waits_for() {
+    var guard = Guards.of(Optional.of(yes("unasked", "Is it public?")), List.of());
+    Step told =
+        PathwayFixtures.duty("told", "Told", "NS-W-01", PathwayFixtures.MANAGER, guard).step();
+    var history = new FrameworkHistory(List.of(Northshire.withCaseDuties(Northshire.FIRST, told)));
+    CaseScenario story =
+        CaseScenario.referred(CaseScenario.of(history, "Mon 2 Mar 2026 9:00"), false);
+
+    String message = duty(story.assessment(), "told").waitsFor().get(0).message();
+    assertTrue(message.endsWith("Is it public?"), message);
+  }
+
   private static JournalEvent done(String duty) {
     return new ProgressEvent.StepDone(
         ReviewType.OF_CASE, duty, Optional.empty(), Optional.empty(), Map.of());

@@ -634,8 +634,7 @@ public final class StepReader {
             "More information is needed to tell whether “"
                 + step.name()
                 + "” applies to this case. Confirm the following: "
-                + facts
-                + ".")
+                + Sentence.withFullStop(facts))
         .withRemedy("Add this information to the case details.");
   }
 

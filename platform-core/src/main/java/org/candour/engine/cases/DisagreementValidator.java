@@ -10,6 +10,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.StepStatus;
@@ -126,8 +127,7 @@ final class DisagreementValidator {
     return Reason.of(path.rule(), question + "depends on information that has not been recorded.")
         .withRemedy(
             "Confirm the following in the case details: "
-                + String.join("; ", path.missingFacts(number, facts))
-                + ".");
+                + Sentence.withFullStop(String.join("; ", path.missingFacts(number, facts))));
   }
 
   /** Builds the refusal for a meeting acting on a matter that is with a post holder. */

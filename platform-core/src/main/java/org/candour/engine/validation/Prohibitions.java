@@ -10,6 +10,7 @@ import org.candour.domain.pathway.Prohibition;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
 
 /** Evaluates a review type's prohibitions against the facts of a case. */
 public record Prohibitions(ReviewType type, Facts facts) {
@@ -61,8 +62,7 @@ public record Prohibitions(ReviewType type, Facts facts) {
                         "Whether “"
                             + step.name()
                             + "” is allowed depends on information that has not been recorded: "
-                            + because(prohibition)
-                            + ".")
+                            + Sentence.withFullStop(because(prohibition)))
                     .withRemedy("Add this information to the case details."))
         .toList();
   }
