@@ -16,30 +16,30 @@ public record ContactLine(
     String name, String description, String url, String warning, String next, String nextUrl) {
 
   static ContactLine of(ContactsView view, Contact person) {
+    String url = ContactUrls.person(view, person.id());
+    Optional<ContactsView.StepProgress> owed = view.owedTo(person).stream().findFirst();
+    String next = person.isLeftOut() ? "Left out, with a reason" : "Nothing owed now";
+    String nextUrl = "";
     if (!person.isIncluded()) {
-      String url = ContactUrls.person(view, person.id());
-      return view.isEditable()
-          ? new ContactLine(
-              person.name(),
-              person.description(),
-              url,
-              warning(person),
-              "Add contact details, or say why they will not be contacted",
-              url + "/details")
-          : new ContactLine(
-              person.name(), person.description(), url, warning(person), "Not contacted", "");
+      next =
+          view.isEditable()
+              ? "Add contact details, or say why they will not be contacted"
+              : "Not contacted";
+      nextUrl = url + "/details";
+    } else if (owed.isPresent()) {
+      next = ContactsPage.stepName(view, owed.get());
+      nextUrl = ContactUrls.step(view, person, owed.get());
     }
-    Optional<ContactsView.StepProgress> next = view.owedTo(person).stream().findFirst();
+    if (person.doNotContact() && !nextUrl.isEmpty()) {
+      next = view.isEditable() ? "Say why they will not be contacted" : "No reason recorded";
+    }
     return new ContactLine(
         person.name(),
         person.description(),
-        ContactUrls.person(view, person.id()),
+        url,
         warning(person),
-        next.map(step -> ContactsPage.stepName(view, step))
-            .orElse(person.isLeftOut() ? "Left out, with a reason" : "Nothing owed now"),
-        next.filter(step -> view.isEditable())
-            .map(step -> ContactUrls.step(view, person, step))
-            .orElse(""));
+        next,
+        view.isEditable() ? nextUrl : "");
   }
 
   /** Returns the tag to show wherever the person appears; empty if there is none. */

@@ -34,10 +34,16 @@ record ContactLogForms(ContactsView view, Contact person) {
   private static final Control<Value> BY = required(question("by", "Due date", FieldKind.DAY));
 
   public record View(
-      FormFrame frame, String person, String safetyWarning, List<Option> outcomes, String onlyBy) {}
+      FormFrame frame,
+      String person,
+      String safetyWarning,
+      boolean doNotContact,
+      List<Option> outcomes,
+      String onlyBy) {}
 
   FormFlow stepFlow(ContactsView.StepProgress step) {
-    String heading = step.status().step().taskName();
+    String heading =
+        (person.doNotContact() ? "Reason for no contact: " : "") + step.status().step().taskName();
     return FormFlow.of(
             form ->
                 page(
@@ -56,7 +62,8 @@ record ContactLogForms(ContactsView view, Contact person) {
 
   FormFlow noteFlow() {
     return FormFlow.of(
-            form -> page("contacts/note.vm", "Note a call, visit or letter", back() + "/record"))
+            form ->
+                page("contacts/note.vm", "Note a call, visit or letter", back() + "/record", ""))
         .controls(NOTE)
         .acceptingPastEvent();
   }
@@ -66,7 +73,8 @@ record ContactLogForms(ContactsView view, Contact person) {
   }
 
   FormFlow promiseFlow() {
-    return FormFlow.of(form -> page("contacts/promise.vm", "Record a promise", back() + "/promise"))
+    return FormFlow.of(
+            form -> page("contacts/promise.vm", "Record a promise", back() + "/promise", ""))
         .controls(PROMISE, BY);
   }
 
@@ -79,10 +87,6 @@ record ContactLogForms(ContactsView view, Contact person) {
     return ContactUrls.person(view, person.id());
   }
 
-  private FormPage page(String template, String heading, String action) {
-    return page(template, heading, action, "");
-  }
-
   private FormPage page(String template, String heading, String action, String onlyBy) {
     return new FormPage(
         template,
@@ -91,6 +95,7 @@ record ContactLogForms(ContactsView view, Contact person) {
             new FormFrame(CaseHeader.name(view.caseView()), heading, action, back()),
             ContactLine.title(person),
             person.detail(ContactFields.SAFETY_WARNING).orElse(""),
+            person.doNotContact(),
             ContactFields.OUTCOME_FIELD.options(),
             onlyBy));
   }

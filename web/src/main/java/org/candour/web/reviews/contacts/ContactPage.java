@@ -99,7 +99,7 @@ public record ContactPage(
     }
     return step.status().state() == StepStatus.State.WAITS
         ? new Badge(Badge.Look.REST, "Cannot start yet")
-        : new Badge(Badge.Look.TRACK, "Owed");
+        : new Badge(Badge.Look.TRACK, person.doNotContact() ? "Reason needed" : "Owed");
   }
 
   private static StepLine line(ContactsView view, Contact person, ContactsView.StepProgress step) {

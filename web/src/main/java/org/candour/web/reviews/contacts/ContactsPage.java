@@ -1,6 +1,5 @@
 package org.candour.web.reviews.contacts;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.candour.application.cases.CaseView;
@@ -45,6 +44,7 @@ public record ContactsPage(
     List<PromiseLine> promises,
     List<AnswerLine> dates,
     List<Link> otherCases) {
+  private static final String REASON_NEEDED = " Give a reason for not contacting ";
 
   /**
    * One step across everyone on its list.
@@ -56,10 +56,7 @@ public record ContactsPage(
   static ContactsPage of(ContactsView view, List<String> otherCases) {
     CaseView caseView = view.caseView();
 
-    List<Link> additions = new ArrayList<>();
-    if (view.canManage()) {
-      additions.add(Link.to("Add a family member", ContactUrls.ofCase(view) + "/family/add"));
-    }
+    Link addRelative = Link.to("Add a family member", ContactUrls.ofCase(view) + "/family/add");
     return new ContactsPage(
         CaseHeader.of(caseView, "/contacts"),
         summary(view),
@@ -68,7 +65,7 @@ public record ContactsPage(
         lines(view, StepItems.ForEach.FAMILY_MEMBER),
         view.canManage() && caseView.family().nonSubjects().isEmpty(),
         lines(view, StepItems.ForEach.PRACTITIONER),
-        additions,
+        view.canManage() ? List.of(addRelative) : List.of(),
         view.isEditable() ? ContactUrls.list(view) + "/practitioner" : "",
         view.steps().stream()
             .filter(step -> step.isOpen() || step.status().isDone())
@@ -87,8 +84,9 @@ public record ContactsPage(
 
   /** Returns a sentence that says how much is owed. */
   public static String summary(ContactsView view) {
-    long people =
-        view.contacts().people().stream().filter(person -> !view.owedTo(person).isEmpty()).count();
+    List<Contact> outstanding =
+        view.contacts().people().stream().filter(person -> !view.owedTo(person).isEmpty()).toList();
+    long people = outstanding.stream().filter(person -> !person.doNotContact()).count();
     long promises = view.contacts().promises().stream().filter(Promise::isOpen).count();
     String none =
         view.contacts().overlooksAdult(view.caseView().family(), view.today())
@@ -96,6 +94,7 @@ public record ContactsPage(
             : "No contact is owed now.";
     String owed =
         people == 0 ? none : "Contact is owed to " + Plural.count(people, "person.", "people.");
+    owed += naming(REASON_NEEDED, outstanding, true);
     return promises == 0
         ? owed
         : owed + " " + Plural.count(promises, "promise is", "promises are") + " open.";
@@ -164,10 +163,14 @@ public record ContactsPage(
                   + "?manual=true"
               : "");
     }
-    return new StepLine(
-        name,
-        "Still owed to " + Sentence.and(step.owedTo().stream().map(Contact::name).toList()) + ".",
-        badge,
-        "");
+    String detail =
+        naming("Still owed to ", step.owedTo(), false) + naming(REASON_NEEDED, step.owedTo(), true);
+    return new StepLine(name, detail.strip(), badge, "");
+  }
+
+  private static String naming(String opening, List<Contact> people, boolean doNotContact) {
+    List<String> names =
+        people.stream().filter(p -> p.doNotContact() == doNotContact).map(Contact::name).toList();
+    return names.isEmpty() ? "" : opening + Sentence.and(names) + ".";
   }
 }

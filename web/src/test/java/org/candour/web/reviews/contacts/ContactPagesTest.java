@@ -57,9 +57,8 @@ class ContactPagesTest {
             });
   }
 
-  @Test
-  void an_open_step_names_the_person_it_is_still_owed_to() {
-    ContactsView waiting = view(twoOfThreeTold());
+  private static ContactsView withOpenStep(CasePageFixture fixture) {
+    ContactsView waiting = view(fixture);
     ContactsView.StepProgress step =
         waiting.steps().stream()
             .filter(each -> each.status().step().id().equals("family-told"))
@@ -67,13 +66,39 @@ class ContactPagesTest {
             .orElseThrow();
     StepStatus open =
         StepStatus.withoutDetails(step.status().step(), StepStatus.State.OPEN, List.of());
+    return new ContactsView(
+        waiting.caseView(),
+        Optional.empty(),
+        waiting.contacts(),
+        List.of(new ContactsView.StepProgress(step.review(), open, step.progress())),
+        List.of());
+  }
+
+  @Test
+  void a_person_who_must_not_be_contacted_needs_a_reason_and_is_owed_no_contact() {
+    Map<String, Value> marked =
+        Map.of("name", new Value.Text("Di Reed"), "do-not-contact", new Value.YesNo(true));
     ContactsView view =
-        new ContactsView(
-            waiting.caseView(),
-            Optional.empty(),
-            waiting.contacts(),
-            List.of(new ContactsView.StepProgress(step.review(), open, step.progress())),
-            List.of());
+        withOpenStep(twoOfThreeTold().with(new FamilyEvent.RelativeAdded("relative-4", marked)));
+    Contact person = view.contacts().person("relative-4").orElseThrow();
+    FormFlow form = new ContactLogForms(view, person).stepFlow(view.steps().get(0));
+
+    assertThat(rendered("contacts/contacts.vm", ContactsPage.of(view, List.of())))
+        .contains(
+            "Contact is owed to 1 person. Give a reason for not contacting Di Reed.",
+            "Still owed to Cy Reed. Give a reason for not contacting Di Reed.",
+            "Say why they will not be contacted");
+    assertThat(rendered("contacts/contact.vm", ContactPage.of(view, person)))
+        .contains("Reason needed")
+        .doesNotContain("Owed");
+    assertThat(TestPageRenderer.html(form.show()))
+        .containsSubsequence("Reason for no contact", "Do not contact this person.", "Done")
+        .containsPattern("value=\"not-attempted\"[^>]*checked");
+  }
+
+  @Test
+  void an_open_step_names_the_person_it_is_still_owed_to() {
+    ContactsView view = withOpenStep(twoOfThreeTold());
 
     assertThat(rendered("contacts/contacts.vm", ContactsPage.of(view, List.of())))
         .contains(
