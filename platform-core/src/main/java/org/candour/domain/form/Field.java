@@ -110,7 +110,7 @@ public record Field(
 
   /** Returns a copy with this maximum number of group members. */
   public Field upTo(int members) {
-    return with(label, hint, members, means);
+    return with(label, hint, parts, members, means);
   }
 
   /** Returns a copy with this text appended to the hint. */
@@ -118,6 +118,7 @@ public record Field(
     return with(
         label,
         Optional.of(hint.map(existingHint -> existingHint + " ").orElse("") + text),
+        parts,
         maxRows,
         means);
   }
@@ -143,7 +144,7 @@ public record Field(
 
   /** Returns a copy that declares this meaning. */
   public Field meaning(Meaning declared) {
-    return with(label, hint, maxRows, Optional.of(declared));
+    return with(label, hint, parts, maxRows, Optional.of(declared));
   }
 
   /** Returns the declared meaning, or else the guessed one. */
@@ -384,10 +385,27 @@ public record Field(
 
   /** Returns a copy with another label. */
   public Field withLabel(String other) {
-    return with(other, hint, maxRows, means);
+    return with(other, hint, parts, maxRows, means);
   }
 
-  private Field with(String label, Optional<String> hint, int maxRows, Optional<Meaning> means) {
+  /** Returns a copy that does not display addresses, if it is a list of the family. */
+  public Field withoutAddresses() {
+    List<GroupSubfield> rest =
+        parts.stream().filter(part -> part.field().meaningInFamily() != Meaning.ADDRESS).toList();
+    return meaning() == Meaning.FAMILY ? with(label, hint, rest, maxRows, means) : this;
+  }
+
+  /** Returns its meaning as a part of a list of the family. */
+  public Meaning meaningInFamily() {
+    return means.orElseGet(() -> GuessedMeanings.ofFamilyPart(id));
+  }
+
+  private Field with(
+      String label,
+      Optional<String> hint,
+      List<GroupSubfield> parts,
+      int maxRows,
+      Optional<Meaning> means) {
     return new Field(
         id,
         label,

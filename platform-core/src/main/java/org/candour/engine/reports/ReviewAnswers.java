@@ -30,7 +30,7 @@ import org.candour.engine.validation.KnownEntry;
  * The answers that a journal holds for one review, with corrections applied.
  *
  * @param wholeCase false for a report that was submitted when it quoted only its own review's
- *     referrals
+ *     referrals, with the family's addresses
  */
 public record ReviewAnswers(
     Framework framework,
@@ -170,7 +170,7 @@ public record ReviewAnswers(
         .map(
             answer ->
                 new ReviewAnswer(
-                    answer.field(),
+                    wholeCase ? answer.field().withoutAddresses() : answer.field(),
                     answer.value(),
                     origin,
                     alone ? "Referral" : title,

@@ -84,7 +84,7 @@ public record SentReferral(
 
   /** Returns every answer under the numbered headings that notes and the API use. */
   public List<Part> parts() {
-    List<Part> parts = general(referral.facts(), referral.answers());
+    List<Part> parts = general(referral.facts(), referral.answers(), questions());
     parts.add(part("More about the person", FamilyFields.ofSubject(), people().get(0).details()));
     for (int index = 0; index < relatives().size(); index++) {
       parts.add(relative(index));
@@ -127,10 +127,12 @@ public record SentReferral(
         subjects().isEmpty()
             ? List.of()
             : take(questions().stream().filter(field -> fields.isOwn(field.id())).toList(), asked);
+    List<Field> questions = new ArrayList<>(questions());
     if (!withDetails) {
+      questions.replaceAll(Field::withoutAddresses);
       Referrer.FIELDS.forEach(field -> asked.remove(field.id()));
     }
-    List<Part> parts = general(shared, asked);
+    List<Part> parts = general(shared, asked, questions);
     for (ReferredPerson person :
         people().stream().sorted(Comparator.comparing(each -> each.facts().isEmpty())).toList()) {
       boolean first = person.position() == 0;
@@ -146,10 +148,10 @@ public record SentReferral(
                       first ? FamilyFields.ofSubject() : FamilyFields.ofRelative(names),
                       details)
                   .answers());
+      Map<String, Value> facts = new HashMap<>(first ? own : person.facts().orElse(Map.of()));
+      facts.keySet().removeIf(id -> !withDetails && framework.meanings().of(id).locatesSubject());
       answers.addAll(
-          first ? 0 : answers.size(),
-          part(title, framework.facts().values(), first ? own : person.facts().orElse(Map.of()))
-              .answers());
+          first ? 0 : answers.size(), part(title, framework.facts().values(), facts).answers());
       if (first) {
         answers.addAll(aboutFirst);
       }
@@ -210,7 +212,8 @@ public record SentReferral(
     return parts.stream().filter(part -> !part.answers().isEmpty()).toList();
   }
 
-  private List<Part> general(Map<String, Value> facts, Map<String, Value> given) {
+  private List<Part> general(
+      Map<String, Value> facts, Map<String, Value> given, List<Field> questions) {
     Map<String, Value> answers = new HashMap<>(given);
     List<FormattedAnswer> referrer = new ArrayList<>();
     referrer.add(
@@ -223,7 +226,7 @@ public record SentReferral(
     List<Part> parts = new ArrayList<>();
     parts.add(new Part("Referrer", referrer));
     parts.add(part("Case details", framework.facts().values(), facts));
-    parts.add(part("The referral", questions(), answers));
+    parts.add(part("The referral", questions, answers));
     return parts;
   }
 

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.application.common.command.ReferralCommand;
-import org.candour.domain.criteria.GuessedMeanings;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -106,9 +105,9 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
   }
 
   private static Optional<Field> source(Field part) {
-    Meaning meaning = part.means().orElseGet(() -> GuessedMeanings.ofFamilyPart(part.id()));
+
     return RELATIVE_FIELDS.stream()
-        .filter(field -> field.id().equals(DETAILS.get(meaning)))
+        .filter(field -> field.id().equals(DETAILS.get(part.meaningInFamily())))
         .filter(
             field ->
                 part.kind() == FieldKind.TEXT

@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.referral.SentReferral;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.reports.ReviewAnswers;
 import org.candour.web.CasePageFixture;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -121,6 +123,39 @@ class ReferralFormTest {
         .contains("Sam", RestrictedWords.MARKER)
         .doesNotContain("Refuge");
     assertThat(referral.family().toString()).contains("Refuge");
+  }
+
+  @Test
+  void the_familys_addresses_are_not_circulated_or_drafted_into_a_new_report() {
+    CasePageFixture fixture = CasePageFixture.withStep("stockport", "circulated");
+    var referral =
+        askingForFamily(
+                "relative-1-name",
+                "Sam",
+                "relative-1-address",
+                "Mill Row",
+                "fact-address",
+                "Elm Way")
+            .command();
+    SentReferral sent = new SentReferral(referral, fixture.framework, List.of());
+
+    assertThat(sent.namedParts().toString()).contains("Address: Mill Row", "Elm Way");
+    assertThat(sent.partsToCirculate().toString())
+        .contains("Name: Sam")
+        .doesNotContain("Mill Row", "Elm Way");
+    assertThat(draftedFamily(fixture.view(), true)).contains("Name:").doesNotContain("Address:");
+    assertThat(draftedFamily(fixture.view(), false)).as("an older report").contains("Address:");
+  }
+
+  private static String draftedFamily(CaseView view, boolean current) {
+    var review = view.assessment().reviews().get(0);
+    var template = review.type().report().orElseThrow();
+    return new ReviewAnswers(
+            view.framework(), view.assessment().facts(), review, view.referrals(), current)
+        .to("family", template)
+        .findFirst()
+        .orElseThrow()
+        .text();
   }
 
   @Test
