@@ -37,6 +37,10 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
   }
 
   public RestrictableReturn send() {
+    return send(OPEN, EVENT);
+  }
+
+  public RestrictableReturn send(String note, String event) {
     Value events =
         new Value.Rows(
             List.of(
@@ -44,7 +48,7 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
                     Chronology.DAY,
                     new Value.Moment(new OnDate(LocalDate.of(2026, 1, 5))),
                     Chronology.EVENT,
-                    new Value.Text(EVENT),
+                    new Value.Text(event),
                     Chronology.KEY_EVENT,
                     new Value.YesNo(true))));
     at.onCase("manager", reference, Commands.nameAgencies("council"));
@@ -61,7 +65,7 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
                     Optional.of("return"),
                     Map.of(
                         "note",
-                        new Value.Text(OPEN),
+                        new Value.Text(note),
                         "intelligence",
                         new Value.Text(SECRET),
                         "events",

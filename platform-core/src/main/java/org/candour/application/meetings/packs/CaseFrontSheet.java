@@ -27,6 +27,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.DeathHistory;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.FamilyMember;
@@ -56,7 +57,8 @@ record CaseFrontSheet(
     ReviewStatus review,
     Instant made,
     Optional<String> decision,
-    List<PackedPart> readable) {
+    List<PackedPart> readable,
+    RestrictedWords unsafe) {
   private static final String NOT_RECORDED = "Not recorded";
   private static final int LONGEST_QUOTATION = 400;
   private static final int MAX_HOUSEHOLD = 10;
@@ -275,9 +277,7 @@ record CaseFrontSheet(
             .filter(step -> review.type().asksForReturn(step.step()))
             .filter(step -> step.state() != StepStatus.State.WAITS && !step.agencies().isEmpty())
             .toList();
-    if (steps.isEmpty()) {
-      return List.of();
-    }
+
     return steps.stream()
         .map(
             step ->
@@ -465,8 +465,8 @@ record CaseFrontSheet(
         anyoneLives ? "Before the death: " + answer : "Not recorded since the death");
   }
 
-  private static String twoSentences(String answer) {
-    String text = answer.replaceAll("[\\s\\p{Cc}]+", " ").strip();
+  private String twoSentences(String answer) {
+    String text = unsafe.withholdFrom(answer).replaceAll("[\\s\\p{Cc}]+", " ").strip();
     BreakIterator sentences = BreakIterator.getSentenceInstance(Locale.UK);
     sentences.setText(text);
     int end = 0;

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.RestrictedWords;
 
 /**
  * A table of several agencies' entries in date order.
@@ -34,7 +35,7 @@ record ChronologyTable(List<String> heads, List<Line> lines) {
   /** One entry, with its date if known. */
   record Line(Optional<LocalDate> day, String agency, List<String> cells) {}
 
-  Passage table(String name) {
+  Passage table(String name, RestrictedWords unsafe) {
     Map<LocalDate, Set<String>> agenciesByDay = new HashMap<>();
     lines.forEach(
         line ->
@@ -51,9 +52,10 @@ record ChronologyTable(List<String> heads, List<Line> lines) {
       gap(before, line.day()).ifPresent(marks::add);
       others(line, agenciesByDay).ifPresent(marks::add);
       before = line.day().isPresent() ? line.day() : before;
-      rows.add(with(line.cells(), String.join(" ", marks)));
+      List<String> cells = line.cells().stream().map(unsafe::withholdFrom).toList();
+      rows.add(with(cells, cells.size(), String.join(" ", marks)));
     }
-    return new Passage.Table(name, with(heads, MARKS), rows);
+    return new Passage.Table(name, with(heads, heads.size(), MARKS), rows);
   }
 
   private static Optional<String> gap(Optional<LocalDate> before, Optional<LocalDate> day) {
@@ -73,9 +75,9 @@ record ChronologyTable(List<String> heads, List<Line> lines) {
         : Optional.of("Compare with " + Sentence.and(others) + " on the same day.");
   }
 
-  private static List<String> with(List<String> cells, String last) {
+  static List<String> with(List<String> cells, int at, String cell) {
     List<String> all = new ArrayList<>(cells);
-    all.add(last);
+    all.add(at, cell);
     return all;
   }
 }

@@ -1,5 +1,7 @@
 package org.candour.application.meetings.packs;
 
+import static org.candour.application.meetings.packs.ChronologyTable.with;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -63,14 +65,7 @@ record MergedChronology(PackReviewSnapshot of) {
 
   private Optional<PackedPart> merged(PaperStatus paper) {
     Set<Long> from =
-        Engine.paperSources(
-                of.view().history(),
-                of.review(),
-                paper.paper(),
-                of.made(),
-                of.view().seenSubjects(),
-                of.view().frameworks())
-            .stream()
+        of.sources(paper.paper()).stream()
             .map(PaperSource::sequence)
             .collect(Collectors.toCollection(TreeSet::new));
     List<JournalEntry> activeEntries =
@@ -101,6 +96,7 @@ record MergedChronology(PackReviewSnapshot of) {
     Map<String, String> columns = new LinkedHashMap<>();
     List<AgencyEntry> entries = new ArrayList<>();
     Set<Long> from = new TreeSet<>();
+    RestrictedContent restricted = RestrictedContent.in(of.view().history());
     for (KnownEntry known : Journal.of(of.view().history()).asOf(of.made()).known()) {
       if (known.isActive()
           && known.event() instanceof StepDone done
@@ -109,12 +105,7 @@ record MergedChronology(PackReviewSnapshot of) {
           from.add(known.sequence());
           field.parts().forEach(part -> columns.put(part.field().id(), part.field().label()));
           if (!of.takenBack().contains(known.sequence())) {
-            entries.addAll(
-                entries(
-                    done,
-                    field,
-                    RestrictedContent.in(of.view().history())
-                        .covers(known.sequence(), field.id())));
+            entries.addAll(entries(done, field, restricted.covers(known.sequence(), field.id())));
           }
         }
       }
@@ -168,18 +159,12 @@ record MergedChronology(PackReviewSnapshot of) {
   }
 
   private PackedPart part(String id, String name, Set<Long> from, ChronologyTable lines) {
-    List<Passage> passages = List.of(lines.table(name));
+    List<Passage> passages = List.of(lines.table(name, of.unsafe()));
     return of.part(
         "paper/" + of.review().review() + "/" + id + "/" + of.lastChange(from),
         name,
         "From all agencies, earliest first",
         of.omitted(from),
         passages);
-  }
-
-  private static List<String> with(List<String> cells, int at, String cell) {
-    List<String> all = new ArrayList<>(cells);
-    all.add(at, cell);
-    return all;
   }
 }

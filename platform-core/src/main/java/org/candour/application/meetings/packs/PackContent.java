@@ -1,6 +1,5 @@
 package org.candour.application.meetings.packs;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,6 +36,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.proof.ByteString;
@@ -117,11 +117,18 @@ record PackContent(
         () -> {
           List<PackedPart> inFull = parts.stream().filter(PackedPart::isQuotable).toList();
           CaseView then = new CaseViewBuilder(request).ofCase(opened, Optional.of(made));
+          RestrictedWords unsafe = unsafeAddresses(opened, then);
           return then.assessment()
               .review(review)
               .filter(status -> then.reads(review) && then.assessment().matter().isEmpty())
-              .map(status -> new CaseFrontSheet(then, status, made, decision, inFull));
+              .map(status -> new CaseFrontSheet(then, status, made, decision, inFull, unsafe));
         });
+  }
+
+  /** A limited reader must not learn that an address that they typed is the unsafe one. */
+  private static RestrictedWords unsafeAddresses(RequestContext.OpenedCase opened, CaseView view) {
+    List<JournalEntry> journal = view.isLimited() ? view.history() : opened.journal().entries();
+    return RestrictedContent.in(journal).words().onlyAddresses();
   }
 
   private static String named(String title, String reference) {
@@ -156,7 +163,8 @@ record PackContent(
             : Optional.empty();
     // The pack's pages have no room for the labels of a later restriction.
     CaseView packed = view.without(RestrictedContent.in(view.history()).since(made));
-    return new ReviewPartsBuilder(PackReviewSnapshot.of(packed, review, heading, made))
+    RestrictedWords unsafe = unsafeAddresses(opened, view);
+    return new ReviewPartsBuilder(PackReviewSnapshot.of(packed, review, heading, made, unsafe))
         .all(genogram, filesInOrder(request, view.id(), packed.history()));
   }
 
@@ -175,7 +183,10 @@ record PackContent(
     agenda(view, business).ifPresent(parts::add);
     business.stream()
         .flatMap(found -> found.agenda().stream())
-        .forEach(item -> parts.addAll(papers(request, of, item, made)));
+        .forEach(
+            item ->
+                parts.addAll(
+                    fileParts(request, of.body(), item.item().papers(), item.title(), made)));
     parts.addAll(files(request, of, made));
     List<Review> reviews = new ArrayList<>();
     Set<String> seen = new LinkedHashSet<>();
@@ -269,21 +280,13 @@ record PackContent(
     return files
         .open(of.body(), of.meeting())
         .map(
-            open ->
-                filesInOrder(
-                    request, Ids.ofBody(of.body()), files.entries(of.body(), of.meeting())))
-        .map(attached -> fileParts(attached, "", made))
+            open -> fileParts(request, of.body(), files.entries(of.body(), of.meeting()), "", made))
         .orElse(List.of());
   }
 
-  private static List<PackedPart> papers(
-      RequestContext request, PackTarget.OfMeeting of, BusinessView.Item item, Instant made) {
-    return fileParts(
-        filesInOrder(request, Ids.ofBody(of.body()), item.item().papers()), item.title(), made);
-  }
-
-  private static List<PackedPart> fileParts(List<FileView> files, String group, Instant made) {
-    return files.stream()
+  private static List<PackedPart> fileParts(
+      RequestContext request, String body, List<JournalEntry> entries, String group, Instant made) {
+    return filesInOrder(request, Ids.ofBody(body), entries).stream()
         .filter(file -> file.state() == FileView.State.OPENS && !file.attached().isAfter(made))
         .map(
             file ->
@@ -313,7 +316,7 @@ record PackContent(
   String audienceKey(PackLayout layout) {
     Map<String, PackedPart> visibleParts = byKey();
     List<FrontSection> front = frontSheet.sections(layout);
-    return ByteString.of(
+    return ByteString.utf8(
             layout.slots().stream()
                 .map(PackLayout.Slot::key)
                 .map(
@@ -322,8 +325,7 @@ record PackContent(
                             + Optional.ofNullable(visibleParts.get(key))
                                 .map(part -> "=" + part.variant())
                                 .orElse("-"))
-                .collect(Collectors.joining("\n", "", front.isEmpty() ? "" : front.toString()))
-                .getBytes(StandardCharsets.UTF_8))
+                .collect(Collectors.joining("\n", "", front.isEmpty() ? "" : front.toString())))
         .sha256()
         .hex();
   }

@@ -11,6 +11,10 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.pathway.Paper;
+import org.candour.engine.Engine;
+import org.candour.engine.access.PaperSource;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
@@ -23,6 +27,7 @@ import org.candour.engine.validation.KnownEntry;
  * @param takenBack the sequence numbers of withdrawn entries, including those withdrawn since
  * @param corrected the sequence number of each entry's last correction up to that time, by the
  *     entry's sequence number
+ * @param unsafe the addresses to withhold even from a full reader, because a pack is passed around
  */
 record PackReviewSnapshot(
     CaseView view,
@@ -30,9 +35,11 @@ record PackReviewSnapshot(
     String heading,
     Instant made,
     Set<Long> takenBack,
-    Map<Long, Long> corrected) {
+    Map<Long, Long> corrected,
+    RestrictedWords unsafe) {
 
-  static PackReviewSnapshot of(CaseView view, ReviewStatus review, String heading, Instant made) {
+  static PackReviewSnapshot of(
+      CaseView view, ReviewStatus review, String heading, Instant made, RestrictedWords unsafe) {
     Map<Long, Long> corrected = new HashMap<>();
     view.history().stream()
         .filter(entry -> entry.effective() && !entry.metadata().recorded().isAfter(made))
@@ -51,7 +58,13 @@ record PackReviewSnapshot(
             .filter(KnownEntry::withdrawn)
             .map(KnownEntry::sequence)
             .collect(Collectors.toSet()),
-        corrected);
+        corrected,
+        unsafe);
+  }
+
+  List<PaperSource> sources(Paper paper) {
+    return Engine.paperSources(
+        view.history(), review, paper, made, view.seenSubjects(), view.frameworks());
   }
 
   String agency(String id) {
@@ -75,28 +88,30 @@ record PackReviewSnapshot(
         .collect(Collectors.joining(","));
   }
 
-  /** Creates a text part. */
+  /** Creates a text part. Withheld words change its variant, which outdates any stored PDF. */
   PackedPart part(String key, String title, String from, String variant, List<Passage> passages) {
+    boolean withholds = !unsafe.isEmpty() && passages.toString().contains(RestrictedWords.MARKER);
     return new PackedPart(
         view.id() + "/" + key,
         view.id(),
         heading,
         title,
         from,
-        variant,
+        withholds ? variant + PackedPart.compiled(passages) : variant,
         passages,
         Optional.empty());
   }
 
   /** Creates a file part. */
   PackedPart part(FileView file, String from) {
+    String name = unsafe.withholdFrom(file.name());
     return new PackedPart(
         view.id() + "/file/" + file.id(),
         view.id(),
         heading,
-        file.name(),
+        name,
         from,
-        "",
+        name.equals(file.name()) ? "" : name,
         List.of(),
         Optional.of(file));
   }

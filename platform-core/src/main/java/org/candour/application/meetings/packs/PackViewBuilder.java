@@ -113,7 +113,7 @@ record PackViewBuilder(
         part.key(),
         slot.place(),
         true,
-        part.key().contains("/paper/") && !part.variant().isEmpty(),
+        part.key().contains("/paper/") && !part.isQuotable(),
         reference(part),
         part.group(),
         part.title(),

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.files.FileView;
 import org.candour.document.write.pdf.Passage;
+import org.candour.proof.ByteString;
 
 /**
  * One part of a pack, as one user may read it.
@@ -39,14 +40,8 @@ record PackedPart(
   /** Ends the key of a whole referral. Older packs have room only for an extract, without this. */
   static final String WHOLE = ".whole";
 
-  /** The start of the variant of a return that lacks only its restricted answers. */
-  static final String WITHOUT_RESTRICTED = "without ";
-
-  /**
-   * The start of the variant of a part drawn from several entries, which readers may see
-   * differently.
-   */
-  static final String COMPILED = "compiled ";
+  /** The start of the variant of a part whose text readers may see differently. */
+  private static final String COMPILED = "compiled ";
 
   PackedPart {
     passages = List.copyOf(passages);
@@ -64,6 +59,10 @@ record PackedPart(
     this(key, caseId, group, title, from, variant, passages, file, Use.PRINTED);
   }
 
+  static String compiled(List<Passage> passages) {
+    return COMPILED + ByteString.utf8(passages.toString()).sha256().hex();
+  }
+
   PackedPart usedAs(Use other) {
     return new PackedPart(key, caseId, group, title, from, variant, passages, file, other);
   }
@@ -75,9 +74,7 @@ record PackedPart(
 
   /** Whether the front sheet may quote it, apart from any restricted answers. */
   boolean isQuotable() {
-    return variant.isEmpty()
-        || variant.startsWith(COMPILED)
-        || variant.startsWith(WITHOUT_RESTRICTED);
+    return variant.isEmpty() || variant.startsWith(COMPILED);
   }
 
   /** Returns the case that a part's key names; empty for a part of the meeting itself. */

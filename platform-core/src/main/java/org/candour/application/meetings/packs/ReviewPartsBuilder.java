@@ -17,15 +17,12 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Paper;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.referrals.CaseReferral;
@@ -122,19 +119,12 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
 
   private Stream<PackedPart> answered(String step, Rule rule) {
     List<String> agencies = List.copyOf(snapshot.view().framework().knownAgencies());
-    return Engine.paperSources(
-            snapshot.view().history(),
-            snapshot.review(),
-            drawnFrom(step, rule),
-            snapshot.made(),
-            snapshot.view().seenSubjects(),
-            snapshot.view().frameworks())
-        .stream()
+    return snapshot.sources(drawnFrom(step, rule)).stream()
         .filter( // a withdrawn entry is shown only as withdrawn
             source ->
                 snapshot.view().showsAnswers(source.sequence())
                     || snapshot.takenBack().contains(source.sequence())
-                    || !withheldQuestions(source).isEmpty())
+                    || hasWithheldAnswers(source))
         .sorted(
             Comparator.comparing(
                 source ->
@@ -176,16 +166,14 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
 
   /** Returns a referral's answers under its page's headings, without any unsafe address. */
   private List<Passage> asSent(CaseReferral referral) {
-    RestrictedWords unsafe =
-        RestrictedContent.in(snapshot.view().history()).words().onlyAddresses();
+
     List<Passage> passages = new ArrayList<>();
     for (SentReferral.Part part : SentReferral.of(referral).partsToCirculate()) {
       passages.add(new Passage.Heading(part.title()));
-      part.answers()
-          .forEach(
-              given ->
-                  passages.add(
-                      new Passage.Answer(given.label(), unsafe.withholdFrom(given.answer()))));
+      for (var given : part.answers()) {
+        passages.add(
+            new Passage.Answer(given.label(), snapshot.unsafe().withholdFrom(given.answer())));
+      }
     }
     return passages;
   }
@@ -200,7 +188,10 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
       if (wholeReferral) {
         passages.addAll(asSent(source.referral().orElseThrow()));
       } else {
-        source.lines().forEach(l -> passages.addAll(AnswerPassages.of(l.label(), l.text())));
+        for (PaperSource.Line line : source.lines()) {
+          passages.addAll(
+              AnswerPassages.of(line.label(), snapshot.unsafe().withholdFrom(line.text())));
+        }
       }
       passages.addAll(blanksOfUpload(source));
     }
@@ -210,16 +201,12 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             .referral()
             .filter(referral -> wholeReferral || !referral.openedReview())
             .isPresent()) {
-      variant = PackedPart.COMPILED + ByteString.utf8(passages.toString()).sha256().hex();
+      variant = PackedPart.compiled(passages);
     }
-    List<String> withheld = withheldQuestions(source);
-    if (!withdrawn && !withheld.isEmpty()) {
+    if (!withdrawn && hasWithheldAnswers(source)) {
       passages.add(new Passage.Words(WITHHELD));
       // The policy may hide further answers from some of these readers.
-      variant =
-          PackedPart.WITHOUT_RESTRICTED
-              + withheld
-              + ByteString.utf8(passages.toString()).sha256().hex();
+      variant = PackedPart.compiled(passages);
     }
     return snapshot.part(
         Long.toString(source.sequence())
@@ -271,20 +258,17 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             .toList();
   }
 
-  /** Returns the questions of a return that its agency has restricted from this copy. */
-  private List<String> withheldQuestions(PaperSource source) {
+  /** Whether the agency has restricted any of a return's answers from this copy. */
+  private boolean hasWithheldAnswers(PaperSource source) {
     return snapshot.view().redacted().contains(source.sequence())
-        ? RestrictedContent.in(snapshot.view().history()).questionsIn(source.sequence())
-        : List.of();
+        && !RestrictedContent.in(snapshot.view().history())
+            .questionsIn(source.sequence())
+            .isEmpty();
   }
 
   /** The step is named only if the review asks for several kinds of return. */
   private String receipt(PaperSource source) {
-    ReviewType type = snapshot.review().type();
-    long kinds =
-        type.steps().stream()
-            .filter(step -> !step.questions().isEmpty() && type.asksForReturn(step))
-            .count();
+    long kinds = snapshot.review().type().steps().stream().filter(this::isReturn).count();
     return kinds > 1 ? source.stepName() + ", " : "Received ";
   }
 
@@ -310,10 +294,11 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
   }
 
   private boolean isReturn(PaperSource source) {
-    ReviewType type = snapshot.review().type();
-    return type.step(source.step())
-        .filter(step -> !step.questions().isEmpty() && type.asksForReturn(step))
-        .isPresent();
+    return snapshot.review().type().step(source.step()).filter(this::isReturn).isPresent();
+  }
+
+  private boolean isReturn(Step step) {
+    return !step.questions().isEmpty() && snapshot.review().type().asksForReturn(step);
   }
 
   private boolean isNilReturn(PaperSource source) {

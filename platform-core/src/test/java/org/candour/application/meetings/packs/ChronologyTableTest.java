@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.document.write.pdf.Passage;
+import org.candour.engine.assessment.RestrictedWords;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,9 @@ class ChronologyTableTest {
 
   private static List<String> flags(ChronologyTable.Line... lines) {
     Passage.Table table =
-        (Passage.Table) new ChronologyTable(List.of("Agency"), List.of(lines)).table("By day");
+        (Passage.Table)
+            new ChronologyTable(List.of("Agency"), List.of(lines))
+                .table("By day", RestrictedWords.NONE);
     assertEquals(List.of("Agency", "Points to check"), table.heads());
     return table.rows().stream().map(row -> row.get(1)).toList();
   }

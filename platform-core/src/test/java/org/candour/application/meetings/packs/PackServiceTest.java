@@ -39,6 +39,7 @@ import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.ReturnCommand;
@@ -60,6 +61,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.family.Family;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -101,6 +103,10 @@ class PackServiceTest {
      * access.
      */
     static Fixture withCouncilsReturn(TestStore db) {
+      return withCouncilsReturn(db, RestrictableReturn.OPEN, RestrictableReturn.EVENT);
+    }
+
+    static Fixture withCouncilsReturn(TestStore db, String note, String event) {
       Fixture plain = on(db);
       Fixture fixture =
           new Fixture(
@@ -109,7 +115,7 @@ class PackServiceTest {
               plain.of,
               Northshire.version(
                   1, LocalDate.of(2026, 1, 1), PathwayFixtures.withRestrictableReturns()));
-      fixture.council().send().grantAccess("auditor");
+      fixture.council().send(note, event).grantAccess("auditor");
       return fixture;
     }
 
@@ -402,6 +408,31 @@ class PackServiceTest {
             RestrictableReturn.OPEN, "Part of this return is withheld", "Received, page " + page)
         .contains("Letter.txt")
         .doesNotContain("neighbour", "Covert", "Informant", "lodger");
+  }
+
+  @Test
+  void withholds_an_unsafe_address_even_from_a_copy_that_was_stored(TestStore db)
+      throws IOException {
+    Fixture ground = Fixture.withCouncilsReturn(db, "Now at 3 Quince Lane.", "Seen at OK1 2AB.");
+    ground.attaches("3 Quince Lane.pdf");
+    ground.council().restrict("intelligence");
+    ground.makes();
+    assertThat(ground.text("nurse", 1, 1, 99)).contains("Quince", "2AB");
+
+    Fixture later = ground.later(10);
+    Map<String, Value> mother =
+        Map.of(
+            "relationship",
+            new Value.Choice("mother"),
+            "address",
+            new Value.Text("3 Quince Lane, OK1 2AB"),
+            "do-not-contact",
+            new Value.YesNo(true));
+    later.panel().onCase("manager", later.reference(), new FamilyCommand.AddRelative(mother));
+
+    assertThat(later.text("nurse", 1, 1, 99))
+        .contains("Now at " + RestrictedWords.MARKER, RestrictableReturn.SECRET, "Received, page")
+        .doesNotContain("Quince", "2AB", "Part of this return");
   }
 
   @Test

@@ -63,7 +63,7 @@ record ReferralPersonForm(ReferralForm form, int number) {
               "Safety",
               List.of(new Option("yes", "It is not safe to share their address or contact them")))
           .withHint(
-              "For example, they are in a refuge. Agencies that we ask for information will not be given the address");
+              "For example, they are in a refuge. We will leave the address out of our requests to agencies. People who can read the whole case, such as panel members, will still see it");
 
   private static final Field UNBORN =
       QuestionControls.question(

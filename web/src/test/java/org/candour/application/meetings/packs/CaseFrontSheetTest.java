@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.document.write.pdf.FrontSection;
 import org.candour.domain.criteria.Value;
@@ -15,6 +16,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.RestrictedWords;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +35,8 @@ class CaseFrontSheetTest {
             view.assessment().reviews().get(0),
             CasePageFixture.NOW,
             Optional.empty(),
-            List.of());
+            List.of(),
+            RestrictedWords.NONE);
 
     assertThat(sheet.sections(Map.of()))
         .flatExtracting(FrontSection::lines)
@@ -63,7 +66,8 @@ class CaseFrontSheetTest {
   @Test
   void gives_the_present_safety_that_was_received_last_whenever_it_joined_the_case() {
     assertThat(safety(referredAgainOn(LocalDate.of(2026, 2, 28)))).startsWith("Invented");
-    assertThat(safety(referredAgainOn(LocalDate.of(2026, 3, 15)))).startsWith("At home.");
+    assertThat(safety(referredAgainOn(LocalDate.of(2026, 3, 15))))
+        .startsWith("At " + RestrictedWords.MARKER);
   }
 
   private static CasePageFixture referredAgainOn(LocalDate received) {
@@ -77,7 +81,7 @@ class CaseFrontSheetTest {
             fixture.type.id(),
             fixture.view().assessment().reviews().get(0).agency(),
             new OnDate(received),
-            Map.of("present-safety", new Value.Text("At home."))));
+            Map.of("present-safety", new Value.Text("At Quince Lane."))));
   }
 
   private static ReviewEvent died(boolean died) {
@@ -106,7 +110,8 @@ class CaseFrontSheetTest {
             view.assessment().reviews().get(0),
             CasePageFixture.NOW,
             Optional.empty(),
-            referrals)
+            referrals,
+            new RestrictedWords(Set.of(), Set.of("quince lane"), Set.of()))
         .sections(Map.of()).stream()
             .flatMap(section -> section.lines().stream())
             .filter(line -> line.label().equals("Present safety"))
