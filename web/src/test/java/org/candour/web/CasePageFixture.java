@@ -281,6 +281,17 @@ public final class CasePageFixture {
     return withStep("kent", "agency-summaries");
   }
 
+  /** Returns a case in which an outside body has substituted its decision for the chair's. */
+  public static CasePageFixture overturned() {
+    CasePageFixture scenes = withStep("stockport", "chair-decision").advance();
+    scenes.decide("panel-decision", "scr-consideration");
+    scenes.decide("service-director-recommendation", "scr-required");
+    scenes.decide("chair-decision", "no-scr");
+    return scenes.reported(
+        new DecisionEvent.EndorsementGiven(
+            "review-1", "national-panel-scrutiny", "overturned", Map.of()));
+  }
+
   /** Returns a newly opened matter of every type in the bundled frameworks. */
   public static Stream<CasePageFixture> matters() {
     return BundledFrameworks.all().values().stream()

@@ -230,7 +230,10 @@ record AssessmentFilter(
             Optional.empty(),
             decision.met(),
             decision.result().provenance());
-    return StepStatus.withoutDetails(decision.step(), State.MET, List.of()).with(result);
+    return StepStatus.withoutDetails(decision.step(), State.MET, List.of())
+        .with(result)
+        .withSubstitution(
+            decision.replacement().map(AssessmentFilter::outcomeOnly).stream().toList());
   }
 
   private StepStatus task(ReviewStatus review, StepStatus step) {

@@ -31,16 +31,13 @@ record DecisionStatusReader(
     Optional<KnownEntry> raised = review.last(step.id(), DisagreementRaised.class);
     long sequence = made.map(KnownEntry::sequence).orElse(0L);
     if (raised.isPresent() && raised.get().sequence() > sequence) {
-      return Optional.of(StepStatus.escalated(step, escalationPosition(step, raised.get())));
+      return Optional.of(
+          StepStatus.escalated(step, escalationPosition(step, raised.get(), Long.MAX_VALUE)));
     }
     return made.map(known -> returnedOrMet(step, known));
   }
 
   /** Returns the disagreement's level: the first, or the one it was last escalated to. */
-  private Optional<EscalationPosition> escalationPosition(Step.Decision step, KnownEntry raised) {
-    return escalationPosition(step, raised, Long.MAX_VALUE);
-  }
-
   private Optional<EscalationPosition> escalationPosition(
       Step.Decision step, KnownEntry raised, long before) {
     KnownEntry at =
@@ -69,23 +66,21 @@ record DecisionStatusReader(
   }
 
   private StepStatus returnedOrMet(Step.Decision step, KnownEntry made) {
-    String option =
-        made.event() instanceof DecisionMade decisionMade
-            ? decisionMade.option()
-            : ((DisagreementSettled) made.event()).option();
+    String option = ReviewJournalIndex.decidedOption(made.event()).orElseThrow();
     String label = step.option(option).map(DecisionOption::label).orElse(option);
     StepStatus met =
         StepStatus.met(step, made, option, label).withEscalation(settledOn(step, made));
     List<StepStatus> answers =
-        type.steps().stream()
-            .filter(
-                s ->
-                    s instanceof Step.Endorsement endorsement && endorsement.of().equals(step.id()))
-            .flatMap(s -> answered((Step.Endorsement) s, made.sequence()).stream())
-            .toList();
+        endorsementsOf(step.id()).flatMap(s -> answered(s, made.sequence()).stream()).toList();
     return answers.stream().anyMatch(answer -> answer.state() == State.RETURNED)
         ? met.withState(State.RETURNED)
         : replaced(step, met, answers);
+  }
+
+  private Stream<Step.Endorsement> endorsementsOf(String decision) {
+    return type.steps().stream()
+        .filter(step -> step instanceof Step.Endorsement e && e.of().equals(decision))
+        .map(Step.Endorsement.class::cast);
   }
 
   /** If endorsers substituted their own decision, the latest substitution applies. */
@@ -95,17 +90,16 @@ record DecisionStatusReader(
         .max(Comparator.comparing(answer -> answer.met().orElseThrow().start()))
         .flatMap(
             answer ->
-                substitutedOption(answer)
-                    .flatMap(step::option)
-                    .map(o -> met.replaced(o.id(), o.label(), answer.met().orElseThrow())))
+                substitutedOption(answer).flatMap(step::option).map(o -> met.replaced(o, answer)))
         .orElse(met);
   }
 
   private static Optional<String> substitutedOption(StepStatus answer) {
-    return answer
-        .outcome()
-        .flatMap(((Step.Endorsement) answer.step())::outcome)
-        .flatMap(EndorsementOutcome::instead);
+    return outcomeOf(answer).flatMap(EndorsementOutcome::instead);
+  }
+
+  private static Optional<EndorsementOutcome> outcomeOf(StepStatus answer) {
+    return answer.outcome().flatMap(((Step.Endorsement) answer.step())::outcome);
   }
 
   private Optional<KnownEntry> answerAfter(Step.Endorsement endorsement, long decided) {
@@ -137,21 +131,13 @@ record DecisionStatusReader(
    */
   private boolean survivesSendBack(Step.Endorsement endorsement, long from, long until) {
     List<StepStatus> returns =
-        type.steps().stream()
-            .filter(
-                s ->
-                    s instanceof Step.Endorsement otherEndorsement
-                        && otherEndorsement.of().equals(endorsement.of()))
-            .flatMap(s -> returns((Step.Endorsement) s, from, until))
-            .toList();
+        endorsementsOf(endorsement.of()).flatMap(s -> returns(s, from, until)).toList();
     return !returns.isEmpty()
         && returns.stream()
             .allMatch(
                 answer ->
                     !answer.step().id().equals(endorsement.id())
-                        && answer
-                            .outcome()
-                            .flatMap(((Step.Endorsement) answer.step())::outcome)
+                        && outcomeOf(answer)
                             .filter(EndorsementOutcome::keepsOtherSteps)
                             .isPresent());
   }
@@ -177,14 +163,9 @@ record DecisionStatusReader(
             () ->
                 Optional.ofNullable(silent.get(step.id()))
                     .filter(deemedAnswer -> deemedAnswer.decided() >= countsSince(step, decided))
-                    .map(deemedAnswer -> silent(step, deemedAnswer)))
+                    .map(deemed -> StepStatus.deemed(step, deemed, label(step, deemed.outcome()))))
         .map(met -> sendsBack(step, met.outcome()) ? met.withState(State.RETURNED) : met)
         .map(met -> met.answering(sentBack(step)));
-  }
-
-  private StepStatus silent(Step.Endorsement step, DeemedAnswer deemedAnswer) {
-    return StepStatus.deemed(
-        step, deemedAnswer, label(step, deemedAnswer.outcome()), sentBack(step));
   }
 
   private static String given(KnownEntry answer) {
@@ -204,11 +185,7 @@ record DecisionStatusReader(
 
   /** Counts how many times an endorser sent the decision back. */
   int sentBack(Step.Endorsement step) {
-    return (int)
-        review.of(step.id()).stream()
-            .filter(k -> k.event() instanceof EndorsementGiven)
-            .filter(k -> sendsBack(step, Optional.of(given(k))))
-            .count();
+    return (int) returns(step, Long.MIN_VALUE, Long.MAX_VALUE).count();
   }
 
   private Optional<KnownEntry> latestDecision(String step) {

@@ -150,7 +150,7 @@ record RequestTimes(
     Optional<Anchored> entered = completion(status, returns).map(RequestTimes::recorded);
     // Silence and a substituted decision take effect without an entry for the step.
     return entered
-        .filter(entry -> status.history().replacedAt().isEmpty())
+        .filter(entry -> status.replacement().isEmpty())
         .or(() -> status.since().map(when -> new Anchored(when, status.sequence().orElse(0L))));
   }
 

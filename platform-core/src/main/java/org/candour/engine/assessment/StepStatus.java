@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.Provenance;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.Step;
@@ -61,17 +62,7 @@ public record StepStatus(
       earlier =
           earlier.isEmpty()
               ? List.of()
-              : earlier.stream()
-                  .map(
-                      notice ->
-                          notice.with(
-                              new Result(
-                                  Optional.empty(),
-                                  Optional.empty(),
-                                  notice.sequence(),
-                                  notice.met(),
-                                  notice.result().provenance())))
-                  .toList();
+              : earlier.stream().map(notice -> notice.with(notice.result().hidden())).toList();
     }
 
     public Schedule(List<StepDeadline> due, Optional<EventTime> planned) {
@@ -111,6 +102,10 @@ public record StepStatus(
           Optional.empty(), Optional.empty(), Optional.empty(), met, Provenance.IN_SERVICE);
     }
 
+    private Result hidden() {
+      return new Result(Optional.empty(), Optional.empty(), sequence, met, provenance);
+    }
+
     public Result with(Provenance other) {
       return new Result(outcome, outcomeLabel, sequence, met, other, fellShort);
     }
@@ -131,7 +126,7 @@ public record StepStatus(
       Optional<EscalationPosition> escalation,
       EndorsementHistory history) {
     static final Responses NONE =
-        new Responses(Map.of(), Set.of(), Optional.empty(), EndorsementHistory.none());
+        new Responses(Map.of(), Set.of(), Optional.empty(), EndorsementHistory.NONE);
 
     public Responses {
       byAgency = Map.copyOf(byAgency);
@@ -304,7 +299,7 @@ public record StepStatus(
   }
 
   /** Creates the status of a step with a deemed answer. */
-  static StepStatus deemed(Step step, DeemedAnswer deemedAnswer, String label, int sentBack) {
+  static StepStatus deemed(Step step, DeemedAnswer deemedAnswer, String label) {
     Result result =
         new Result(
             Optional.of(deemedAnswer.outcome()),
@@ -314,7 +309,7 @@ public record StepStatus(
             Provenance.IN_SERVICE);
     return withoutDetails(step, State.MET, List.of())
         .with(result)
-        .withHistory(new EndorsementHistory(sentBack, Optional.of(deemedAnswer)));
+        .withHistory(new EndorsementHistory(0, Optional.of(deemedAnswer), List.of()));
   }
 
   private StepStatus withHistory(EndorsementHistory history) {
@@ -322,14 +317,41 @@ public record StepStatus(
   }
 
   StepStatus answering(int sentBack) {
-    return withHistory(new EndorsementHistory(sentBack, history().silence()));
+    return withHistory(new EndorsementHistory(sentBack, history().silence(), List.of()));
   }
 
   /** Returns a copy in which an endorser's answer has replaced the decision. */
-  StepStatus replaced(String option, String label, EventTime since) {
-    return with(new Result(
-            Optional.of(option), Optional.of(label), sequence(), met(), result.provenance()))
-        .withHistory(new EndorsementHistory(0, Optional.empty(), Optional.of(since)));
+  StepStatus replaced(DecisionOption option, StepStatus answer) {
+    return withOutcome(Optional.of(option.id()), option.label())
+        .withSubstitution(List.of(this, answer.withOutcome(answer.outcome(), option.label())));
+  }
+
+  private StepStatus withOutcome(Optional<String> id, String label) {
+    return with(new Result(id, Optional.of(label), sequence(), met(), result.provenance()));
+  }
+
+  public StepStatus withSubstitution(List<StepStatus> decisions) {
+    return withHistory(new EndorsementHistory(0, Optional.empty(), decisions));
+  }
+
+  /** Returns the endorsement that replaced this decision, labelled with the option it chose. */
+  public Optional<StepStatus> replacement() {
+    return history().substitution().stream().reduce((original, answer) -> answer);
+  }
+
+  /** Returns the step to which the current outcome is attributed. */
+  public StepStatus inForce() {
+    return replacement().orElse(this);
+  }
+
+  /** Returns each outcome that the reader may know under the step that chose it, oldest first. */
+  public Stream<StepStatus> attributed() {
+    return replacement().isEmpty() ? Stream.of(this) : history().substitution().stream();
+  }
+
+  /** Returns the first of those outcomes, with this step's deadlines. */
+  public StepStatus asMade() {
+    return attributed().findFirst().orElseThrow().with(schedule);
   }
 
   /**
@@ -337,7 +359,7 @@ public record StepStatus(
    * decision's own lateness depends on when it was first made.
    */
   Optional<EventTime> since() {
-    return history().replacedAt().or(() -> met());
+    return inForce().met();
   }
 
   /**
@@ -434,11 +456,9 @@ public record StepStatus(
   public StepStatus withholding(Set<String> own, boolean whole) {
     Map<String, String> left = new HashMap<>(byAgency());
     left.replaceAll((agency, answer) -> own.contains(agency) ? answer : "");
-    Result shown =
-        whole
-            ? new Result(Optional.empty(), Optional.empty(), sequence(), met(), result.provenance())
-            : result;
-    return answeredBy(left).with(shown);
+
+    StepStatus unattributed = replacement().isPresent() ? withSubstitution(List.of()) : this;
+    return (whole ? unattributed.with(result.hidden()) : this).answeredBy(left);
   }
 
   /** Returns a copy with only one agency's deadlines, for a step that agencies owe individually. */

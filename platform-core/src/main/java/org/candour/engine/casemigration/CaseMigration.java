@@ -166,7 +166,7 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
     return Reason.integrity(
             "version",
             "“"
-                + status.step().name()
+                + status.inForce().step().name()
                 + "” had the outcome “"
                 + status.outcomeLabel().orElse("")
                 + "”, which version "

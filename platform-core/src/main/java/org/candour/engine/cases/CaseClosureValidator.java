@@ -186,7 +186,7 @@ final class CaseClosureValidator {
     Rule asked =
         new Rule(
             rule.id(), rule.text(), Enforcement.REFUSE_UNLESS_REASON, rule.cites(), rule.assumed());
-    Optional<String> outcomeSuffix = step.outcomeLabel().map(": "::concat);
+    Optional<String> outcomeSuffix = step.asMade().outcomeLabel().map(": "::concat);
     return Reason.of(
         asked,
         "“"

@@ -273,7 +273,7 @@ record CaseContext(
 
   private static String describeOutcome(StepStatus status) {
     String label = status.outcomeLabel().orElse("another");
-    return "“" + status.step().name() + "” had the outcome “" + label + "”";
+    return "“" + status.inForce().step().name() + "” had the outcome “" + label + "”";
   }
 
   /**

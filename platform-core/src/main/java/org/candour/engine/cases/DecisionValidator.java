@@ -86,7 +86,7 @@ final class DecisionValidator {
     // Older API clients record the decision that an endorser has already substituted.
     boolean confirms =
         context.proposal().allowsGaps()
-            && status.history().replacedAt().isPresent()
+            && status.replacement().isPresent()
             && status.outcome().equals(Optional.of(decisionMade.option()));
     if (!confirms) {
       requireOpen(step, status, context, result);
@@ -219,7 +219,7 @@ final class DecisionValidator {
             "“"
                 + status.step().name()
                 + "” has already been decided: "
-                + status.outcomeLabel().orElse("")
+                + status.asMade().outcomeLabel().orElse("")
                 + ".")
         .withRemedy("If the record is wrong, correct that entry.");
   }

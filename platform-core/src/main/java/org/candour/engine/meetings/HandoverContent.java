@@ -19,6 +19,7 @@ import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 import org.candour.engine.learning.LearningJournal;
@@ -134,6 +135,7 @@ public record HandoverContent(Handover handover, List<JournalEntry> journal, Fra
         "Outcome",
         handover.review().decisionsBefore(handover.step()).stream()
             .filter(decision -> decision.sequence().filter(this::isEarlier).isPresent())
+            .map(StepStatus::inForce)
             .flatMap(
                 decision ->
                     decision

@@ -1,5 +1,6 @@
 package org.candour.engine.progress;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,6 +22,11 @@ public record ReviewOutcome(
     StepStatus decision, String option, String label, EventTime decided, List<Step> awaiting) {
   public ReviewOutcome {
     awaiting = List.copyOf(awaiting);
+  }
+
+  /** Returns the day on which this option was chosen, by the decider or by an endorser. */
+  public LocalDate chosenOn() {
+    return decision.inForce().met().orElse(decided).day();
   }
 
   /**

@@ -126,7 +126,7 @@ public record ReportContent(
                                 || question
                                     .unlessAnswered()
                                     .equals(Optional.of(given.field().id()))))
-        .filter(question -> question.concerns(step.outcome().orElse(""), answers.facts()))
+        .filter(question -> question.concerns(step.asMade().outcome().orElse(""), answers.facts()))
         .filter(
             question ->
                 !question.prefill().equals(Optional.of(Prefill.ABSENT_AGENCIES))

@@ -152,6 +152,7 @@ public record ReviewPanel(
     return Stream.concat(retired, review.stepsAsDrawn().stream())
         .flatMap(StepStatus::occurrences)
         .filter(s -> s.state() == StepStatus.State.MET)
+        .map(StepStatus::asMade)
         .map(
             s ->
                 new Finished(

@@ -52,7 +52,7 @@ public record StageView(String name, String state, String note, String href) {
           progress
               .outcome()
               .filter(made -> !decisionUrl.isEmpty() && stage.contains(made.decision().step().id()))
-              .map(made -> made.label() + ", " + CaseDates.brief(made.decided().day(), today));
+              .map(made -> made.label() + ", " + CaseDates.brief(made.chosenOn(), today));
       stages.add(
           new StageView(
               stage.name(),
@@ -78,7 +78,7 @@ public record StageView(String name, String state, String note, String href) {
     return progress
         .outcome()
         .filter(outcome -> stage.contains(outcome.decision().step().id()))
-        .map(outcome -> "Decided " + CaseDates.brief(outcome.decided().day(), today))
+        .map(outcome -> "Decided " + CaseDates.brief(outcome.chosenOn(), today))
         .or(
             () ->
                 meetingDay(stage, review, view)

@@ -132,7 +132,6 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
         + letterhead.organisation();
   }
 
-  /** Adds two sentences. The contact details, which end every letter, are the third. */
   private void coveringLetter(ReportTemplate report, List<Passage> body) {
     String outcome =
         finalDecision().map(LetterBuilder::outcome).orElse("The decision is not final yet.");
@@ -364,7 +363,16 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
         + ", made on "
         + LondonTime.format(decision.met().orElseThrow().day())
         + ", was “"
-        + decision.outcomeLabel().orElseThrow()
-        + "”.";
+        + decision.asMade().outcomeLabel().orElseThrow()
+        + "”."
+        + decision.replacement().map(LetterBuilder::replacement).orElse("");
+  }
+
+  private static String replacement(StepStatus answer) {
+    return " On %s, it was replaced with “%s” by %s."
+        .formatted(
+            LondonTime.format(answer.met().orElseThrow().day()),
+            answer.outcomeLabel().orElseThrow(),
+            answer.step().owner().displayText());
   }
 }

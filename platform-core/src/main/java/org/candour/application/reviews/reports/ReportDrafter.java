@@ -30,7 +30,7 @@ import org.candour.engine.reports.ReviewAnswer;
  * Drafts the tables of a report from the record's dates, names and choices. They are changed by
  * correcting the record.
  *
- * @param datesEachEvent whether it gives every notice and a death, which earlier layouts did not
+ * @param datesEachEvent whether it gives every notice, death and decision, unlike earlier layouts
  */
 record ReportDrafter(
     ReviewRecord record,
@@ -336,6 +336,7 @@ record ReportDrafter(
 
   private List<List<String>> decisions() {
     return decided().stream()
+        .flatMap(step -> datesEachEvent ? step.attributed() : Stream.of(step))
         .map(
             step ->
                 List.of(

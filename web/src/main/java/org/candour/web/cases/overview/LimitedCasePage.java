@@ -243,7 +243,8 @@ public record LimitedCasePage(
             step ->
                 new Outcome(
                     step.outcomeLabel().orElseThrow(),
-                    step.met()
+                    step.inForce()
+                        .met()
                         .map(met -> "Decided on " + LondonTime.format(met.day()))
                         .orElse("")));
   }

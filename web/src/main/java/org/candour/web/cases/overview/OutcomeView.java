@@ -27,11 +27,11 @@ import org.candour.web.reviews.reports.ReportSummary;
 public record OutcomeView(String decision, String outcome, List<String> details, List<Link> links) {
 
   static OutcomeView of(ReviewOutcome outcome, ReviewStatus review, CaseView view, String base) {
-    StepStatus decision = outcome.decision();
+    StepStatus decision = outcome.decision().inForce();
     List<String> details = new ArrayList<>();
     details.add(
         "Decided on "
-            + LondonTime.format(outcome.decided().day())
+            + LondonTime.format(outcome.chosenOn())
             + decision
                 .takenBy(view.assessment().facts())
                 .map(by -> " by " + by.displayText())
@@ -42,7 +42,7 @@ public record OutcomeView(String decision, String outcome, List<String> details,
     }
     List<StepStatus> outdated = new DependentSteps(view).outdated();
     review.steps().stream()
-        .filter(step -> reportsOn(step.step(), decision.step()))
+        .filter(step -> reportsOn(step.step(), outcome.decision().step()))
         .forEach(step -> completion(step, outdated.contains(step)).ifPresent(details::add));
     if (wasSentUnsigned(review, view)) {
       details.add("The chair has not signed off the report in Candour.");

@@ -93,6 +93,7 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
         .flatMap(id -> review.step(id).stream())
         .filter(earlier -> earlier.step() instanceof Step.Decision)
         .filter(earlier -> earlier.outcomeLabel().isPresent() && earlier.met().isPresent())
+        .flatMap(StepStatus::attributed)
         .map(earlier -> of(view, review, earlier));
   }
 

@@ -48,6 +48,14 @@ class LetterBuilderTest {
         .doesNotContain("Jo Reed: Not known");
   }
 
+  @Test
+  void gives_a_substituted_outcome_as_the_endorsers() {
+    assertThat(letter(CasePageFixture.overturned().view(), LetterKind.NATIONAL))
+        .contains(
+            "was “No Serious Case Review”.",
+            "replaced with “Serious Case Review” by SCR National Panel");
+  }
+
   private static String letter(CaseView view, LetterKind kind) {
     Addressee to =
         Addressee.all(view).stream().filter(each -> each.kind() == kind).findFirst().orElseThrow();
