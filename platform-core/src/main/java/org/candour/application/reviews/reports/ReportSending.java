@@ -12,6 +12,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.time.AtInstant;
@@ -38,6 +39,15 @@ public record ReportSending(ReportView report, Step step) {
                         report.review(), status, report.caseView().history()))
         .findFirst()
         .map(status -> new ReportSending(report, status.step()));
+  }
+
+  /** Names those whom the step tells, other than the report's recipient. */
+  public List<String> alsoTold() {
+    List<Owner> told = step instanceof Step.Obligation duty ? duty.recipients() : List.of();
+    return told.stream()
+        .filter(owner -> !owner.name().equals(report.template().recipient()))
+        .map(Owner::displayText)
+        .toList();
   }
 
   /** Returns the questions that the user has to answer. */

@@ -5,6 +5,7 @@ import java.util.List;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.rule.Sentence;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -28,13 +29,20 @@ public record SendingForm(ReportSending sending) {
    * @param answeredNo the questions that the report does not answer
    */
   public record View(
-      String address, String stepHref, List<Question> questions, List<String> answeredNo) {}
+      String address,
+      String alsoTold,
+      String recordedAs,
+      String stepHref,
+      List<Question> questions,
+      List<String> answeredNo) {}
 
   static View view(ReportSending sending, FormView form) {
     ReportView report = sending.report();
     String caseUrl = CaseHeader.url(report.caseView());
     return new View(
         report.template().address().orElse(""),
+        Sentence.and(sending.alsoTold()),
+        sending.step().doneName(),
         sending.step().needsOnlyAnswers()
             ? ""
             : CaseHeader.stepsUrl(caseUrl, report.review().review())

@@ -1,0 +1,37 @@
+package org.candour.web.reviews.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.application.reviews.reports.ReportSending;
+import org.candour.application.reviews.reports.ReportView;
+import org.candour.application.reviews.reports.SignerChoice;
+import org.candour.application.reviews.reports.UncheckedText;
+import org.candour.engine.reports.ReportStatus;
+import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.form.FormView;
+import org.junit.jupiter.api.Test;
+
+class SendingFormTest {
+  @Test
+  void names_everyone_whom_the_step_tells_and_what_it_records() {
+    var view = CasePageFixture.overturned().view();
+    var review = view.assessment().reviews().get(0);
+    var template = review.type().report().orElseThrow();
+    var status = ReportStatus.of(review.review(), view.history());
+    var text = new UncheckedText(Map.of(), 0);
+    var signers = new SignerChoice(List.of(), List.of(), Map.of());
+    var report =
+        new ReportView(view, review, template, status, List.of(), true, false, text, signers);
+    var step = review.type().step("ofsted-and-panel-told").orElseThrow();
+    var forms = List.of(SendingForm.view(new ReportSending(report, step), FormView.empty()));
+    var page = RecordCopy.with(ReportPage.of(report, FormView.empty()), "stage", "SIGNED");
+
+    assertThat(
+            TestPageRenderer.rendered("reports/report.vm", RecordCopy.with(page, "sending", forms)))
+        .contains("also notify Ofsted.", "recorded as “Ofsted and the national panel notified”");
+  }
+}
