@@ -11,7 +11,6 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.validation.ValidationResult;
 
@@ -28,9 +27,7 @@ final class DissentValidator {
     Value reasons = answers.remove(DecisionEvent.DISSENT);
     if (reasons != null) {
       result.addViolation(REASONS.validate(reasons));
-      if (decision.basedOnSitting().stream()
-          .flatMap(sitting -> sitting.votes().stream())
-          .noneMatch(vote -> vote.ballot() == Ballot.NO)) {
+      if (new Disagreement(answers, decision.basedOnSitting()).dissenters().isEmpty()) {
         result.addViolation(
             Reason.input(DecisionEvent.DISSENT, "Select who disagreed, or remove their reasons."));
       }

@@ -29,6 +29,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.reports.SendingRule;
 
 /**
@@ -109,10 +110,9 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
   }
 
   private Optional<JournalEntry> signOff() {
-    ReportStatus status = ReportStatus.of(review().review(), view.history());
     return report()
         .filter(report -> SendingRule.isSignedOff(review(), view.history()))
-        .flatMap(report -> status.response());
+        .flatMap(report -> ReportStatus.of(review().review(), view.history()).response());
   }
 
   /**
@@ -167,7 +167,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
       body.add(new Passage.Heading(decision.step().name()));
       body.add(new Passage.Words(outcome(decision)));
       List<List<String>> shortAnswers = new ArrayList<>();
-      for (ReviewRecord.Answer answer : record.answers(decision)) {
+      for (ReviewAnswer answer : record.answers(decision)) {
         if (answer.isNarrative()) {
           body.add(new Passage.Answer(answer.field().label(), answer.text()));
         } else {
@@ -339,19 +339,14 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
    * decision.
    */
   private Optional<StepStatus> finalDecision() {
-    if (review().type().report().isEmpty()
-        && !ReviewOutcome.mainDecisions(review().type()).isEmpty()) {
+    Optional<ReportTemplate> template = review().type().report();
+    if (template.isEmpty() && !ReviewOutcome.mainDecisions(review().type()).isEmpty()) {
       return ReviewOutcome.of(review()).map(ReviewOutcome::decision);
     }
-    if (review()
-        .type()
-        .report()
-        .filter(report -> !ReportStatus.isDecided(review(), report))
-        .isPresent()) {
+    if (template.filter(report -> !ReportStatus.isDecided(review(), report)).isPresent()) {
       return Optional.empty();
     }
-    List<String> reported =
-        review().type().report().map(ReportTemplate::decisions).orElse(List.of());
+    List<String> reported = template.map(ReportTemplate::decisions).orElse(List.of());
     return decisions().stream()
         .filter(step -> reported.isEmpty() || reported.contains(step.step().id()))
         .reduce((earlier, later) -> later);

@@ -13,11 +13,9 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.StepStatus;
@@ -51,7 +49,7 @@ record DecisionMakers(ReviewRecord record, ReportLayout layout) {
     if (!stages.isEmpty()) {
       rows.add(List.of("Who settled it", settler(step)));
     }
-    record.answers().completion(step).ifPresent(entry -> rows.addAll(dissent(entry.event())));
+    record.dissent(step).ifPresent(dissent -> rows.add(List.of("Who disagreed", dissent)));
     return rows;
   }
 
@@ -63,24 +61,6 @@ record DecisionMakers(ReviewRecord record, ReportLayout layout) {
             .map(entry -> record.personName(entry.entry().metadata().by().person()) + ", ")
             .orElse("")
         + Sentence.capitalise(owner(step).name());
-  }
-
-  private List<List<String>> dissent(JournalEvent decision) {
-    List<String> against =
-        decision.basedOnSitting().stream()
-            .flatMap(sitting -> sitting.votes().stream())
-            .filter(vote -> vote.ballot() == Ballot.NO)
-            .map(vote -> record.personName(vote.person()))
-            .distinct()
-            .toList();
-    if (against.isEmpty()) {
-      return List.of();
-    }
-    String reasons =
-        Optional.ofNullable(decision.answers().get(DecisionEvent.DISSENT))
-            .map(given -> ": " + record.withoutRestricted(given.displayText()))
-            .orElse("");
-    return List.of(List.of("Who disagreed", Sentence.and(against) + reasons));
   }
 
   /** Lists the members of any meeting that could not agree, then those who decided. */

@@ -10,11 +10,11 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
-import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Sentence;
@@ -42,9 +42,6 @@ public final class ReviewRecord {
   private final Journal journal;
   private final Family family;
   private final ReviewAnswers answers;
-
-  /** An answer as a letter prints it. */
-  public record Answer(Field field, String text, boolean isNarrative) {}
 
   /**
    * Reads a review as it was at an entry.
@@ -112,11 +109,21 @@ public final class ReviewRecord {
   }
 
   /** Returns the answers to a step's own questions, which leaves out any reason for a departure. */
-  public List<Answer> answers(StepStatus step) {
-    return answers
-        .of(step)
-        .map(answer -> new Answer(answer.field(), answer.text(), answer.isNarrative()))
-        .toList();
+  public List<ReviewAnswer> answers(StepStatus step) {
+    return answers.of(step).toList();
+  }
+
+  /** Says who voted against a decision that was still made, and why. */
+  public Optional<String> dissent(StepStatus step) {
+    return answers.completion(step).map(KnownEntry::event).flatMap(this::dissent);
+  }
+
+  private Optional<String> dissent(JournalEvent decision) {
+    Disagreement votes = new Disagreement(decision.answers(), decision.basedOnSitting());
+    List<String> against = votes.dissenters().stream().map(this::personName).toList();
+    Value given = decision.answers().get(DecisionEvent.DISSENT);
+    String reasons = given == null ? "" : ": " + withoutRestricted(given.displayText());
+    return against.isEmpty() ? Optional.empty() : Optional.of(Sentence.and(against) + reasons);
   }
 
   /** Returns the recipient's own references for the case: one for each notice that has one. */
@@ -223,7 +230,7 @@ public final class ReviewRecord {
   }
 
   /** Returns text that a member gave, without any restricted answer that it repeats. */
-  String withoutRestricted(String text) {
+  private String withoutRestricted(String text) {
     return RestrictedContent.in(view.history()).words().withholdFrom(text);
   }
 

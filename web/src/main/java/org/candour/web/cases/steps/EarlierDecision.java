@@ -128,6 +128,13 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
   }
 
   private static EarlierDecision of(CaseView view, ReviewStatus review, StepStatus decision) {
+    ReviewRecord record = ReviewRecord.current(view, review);
+    List<AnswerLine> lines = new ArrayList<>();
+    if (view.reads(review.review())
+        && view.unseen().stream().noneMatch(hidden -> hidden.step().equals(decision.step()))) {
+      record.dissent(decision).ifPresent(text -> lines.add(new AnswerLine("Who disagreed", text)));
+    }
+    record.answers(decision).forEach(a -> lines.add(new AnswerLine(a.field().label(), a.text())));
     return new EarlierDecision(
         decision.step().name(),
         decision.outcomeLabel().orElseThrow(),
@@ -144,8 +151,6 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
                 .filter(flag -> flag.kind() == EntryFlag.Kind.NOTE)
                 .map(flag -> " " + flag.says())
                 .collect(Collectors.joining()),
-        ReviewRecord.current(view, review).answers(decision).stream()
-            .map(answer -> new AnswerLine(answer.field().label(), answer.text()))
-            .toList());
+        lines);
   }
 }

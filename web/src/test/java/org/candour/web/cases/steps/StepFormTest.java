@@ -13,14 +13,21 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.domain.body.Actor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -30,6 +37,7 @@ import org.candour.engine.assessment.Offer;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.FlowErrors;
@@ -92,6 +100,32 @@ class StepFormTest {
         .contains("What are the reasons for your recommendation?");
     assertThat(new CasePageFactory(view).latestEvents(6).toString())
         .contains("Recommendation recorded: A Serious Case Review is required");
+  }
+
+  @Test
+  void tells_an_endorser_who_disagreed_and_why() {
+    CasePageFixture scenes = CasePageFixture.withStep("stockport", "panel-decision").advance();
+    scenes.decide("panel-decision", "other-form");
+    CaseView view = scenes.view();
+    var history = view.history().stream().map(StepFormTest::withDissent).toList();
+    Offer offer = offer(view, o -> o.step().equals("method-endorsed"));
+
+    assertThat(render(view, offer)).doesNotContain("Who disagreed");
+    assertThat(render(RecordCopy.with(view, "history", history), offer))
+        .contains("Who disagreed", ": Too soon.");
+  }
+
+  private static JournalEntry withDissent(JournalEntry entry) {
+    if (!(entry.event() instanceof DecisionEvent.DecisionMade made)) {
+      return entry;
+    }
+    Sitting met = made.sitting().orElseThrow();
+    Vote against = new Vote(met.present().get(0).person(), "seat", Ballot.NO);
+    var split = RecordCopy.with(made, "sitting", Optional.of(met.voting(List.of(against))));
+    return RecordCopy.with(
+        entry,
+        "event",
+        split.withAnswers(Map.of(DecisionEvent.DISSENT, new Value.Text("Too soon."))));
   }
 
   @Nested
