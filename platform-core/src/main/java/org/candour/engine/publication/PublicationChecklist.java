@@ -163,7 +163,7 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
       return new Item(
           listed.taskName(), state, "For " + listed.owner().displayText(), id, listed.rule());
     }
-    Optional<String> outcome = other.outcomeLabel().filter(label -> !label.isEmpty());
+    Optional<String> outcome = other.asMade().outcomeLabel().filter(label -> !label.isEmpty());
     Optional<String> date = other.knownDate().map(when -> LondonTime.format(when.day()));
     String detail =
         Stream.concat(outcome.stream(), date.stream()).collect(Collectors.joining(", "));

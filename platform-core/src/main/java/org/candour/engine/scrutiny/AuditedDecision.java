@@ -43,7 +43,7 @@ public record AuditedDecision(ReviewStatus review, StepStatus status) {
                 review.steps().stream()
                     .noneMatch(
                         step -> endorses(step, made) && step.state() == StepStatus.State.OPEN))
-        .map(made -> new AuditedDecision(review, made));
+        .map(made -> new AuditedDecision(review, made.asMade()));
   }
 
   /**

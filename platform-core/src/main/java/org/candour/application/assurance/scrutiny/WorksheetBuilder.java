@@ -268,6 +268,7 @@ final class WorksheetBuilder {
     ReviewRecord record = ReviewRecord.current(view, review);
     steps
         .flatMap(step -> view.assessment().step(review.review(), step.step().id()).stream())
+        .map(StepStatus::asMade)
         .forEach(
             step -> {
               lines.add(

@@ -266,7 +266,8 @@ public record ReleasePanel(
   private static ReasonView decision(StepStatus step) {
     String outcome =
         step.outcomeLabel().filter(label -> !label.isEmpty()).map(": "::concat).orElse("");
-    return ReasonView.of(Reason.of(step.step().rule(), step.step().name() + outcome + "."));
+    return ReasonView.of(
+        Reason.of(step.step().rule(), step.inForce().step().name() + outcome + "."));
   }
 
   private static ChecklistLine line(
