@@ -29,16 +29,8 @@ public class ApiApplication extends Application {
         SecurityLogFilter.class);
   }
 
-  /**
-   * Keeps {@code Location} headers relative, so that they do not echo the untrusted {@code Host}
-   * header, and disables WADL because the API has an OpenAPI specification.
-   */
   @Override
   public Map<String, Object> getProperties() {
-    return Map.of(
-        "jersey.config.server.headers.location.relative.resolution.disabled",
-        true,
-        "jersey.config.server.wadl.disableWadl",
-        true);
+    return ResourceScanner.PROPERTIES;
   }
 }

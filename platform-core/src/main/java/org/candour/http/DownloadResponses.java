@@ -71,6 +71,10 @@ public final class DownloadResponses {
         .build();
   }
 
+  public static Response pdfOrWord(String format, GeneratedPaper paper) {
+    return format.equals("pdf") ? pdf(paper) : word(paper);
+  }
+
   /** Sends a drawing as an SVG file. */
   public static Response svg(String name, Drawing drawing) {
     byte[] content = drawing.toSvg().getBytes(StandardCharsets.UTF_8);

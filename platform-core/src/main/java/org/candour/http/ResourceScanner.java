@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
@@ -23,6 +24,15 @@ import java.util.stream.Stream;
  * directory that contains it, which also leaves out test classes.
  */
 public final class ResourceScanner {
+  /**
+   * The settings of both applications. {@code Location} headers stay relative, so that they do not
+   * echo the untrusted {@code Host} header. WADL is off, because the API has an OpenAPI document.
+   */
+  public static final Map<String, Object> PROPERTIES =
+      Map.of(
+          "jersey.config.server.headers.location.relative.resolution.disabled", true,
+          "jersey.config.server.wadl.disableWadl", true);
+
   private static final String CLASS_SUFFIX = ".class";
 
   private ResourceScanner() {}

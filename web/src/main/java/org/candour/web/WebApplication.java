@@ -24,16 +24,8 @@ public class WebApplication extends Application {
         SecurityLogFilter.class);
   }
 
-  /**
-   * Disables WADL. Redirects use relative URLs, because an absolute one would echo the request's
-   * untrusted {@code Host} header.
-   */
   @Override
   public Map<String, Object> getProperties() {
-    return Map.of(
-        "jersey.config.server.headers.location.relative.resolution.disabled",
-        true,
-        "jersey.config.server.wadl.disableWadl",
-        true);
+    return ResourceScanner.PROPERTIES;
   }
 }

@@ -37,9 +37,7 @@ public class LetterResource extends AbstractResource {
             kind ->
                 letterService.write(
                     user(), reference, review, kind, kind == LetterKind.AGENCY ? agency : referral))
-        .map(
-            paper ->
-                format.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper))
+        .map(paper -> DownloadResponses.pdfOrWord(format, paper))
         .orElseThrow(ProblemException::notFound);
   }
 }

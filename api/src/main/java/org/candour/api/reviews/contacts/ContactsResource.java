@@ -40,9 +40,7 @@ public class ContactsResource extends AbstractResource {
     TenantUser user = user();
     return ContactLetter.of(letter)
         .flatMap(kind -> contactService.letter(user, reference, member, kind))
-        .map(
-            paper ->
-                format.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper))
+        .map(paper -> DownloadResponses.pdfOrWord(format, paper))
         .orElseThrow(ProblemException::notFound);
   }
 }

@@ -166,7 +166,6 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
 
   /** Returns a referral's answers under its page's headings, without any unsafe address. */
   private List<Passage> asSent(CaseReferral referral) {
-
     List<Passage> passages = new ArrayList<>();
     for (SentReferral.Part part : SentReferral.of(referral).partsToCirculate()) {
       passages.add(new Passage.Heading(part.title()));

@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.DueFilter;
 import org.candour.application.common.store.DueItem;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
@@ -69,12 +68,7 @@ record UnassignedWorkQuery(RequestContext request) {
     vacancies.reviewerCodes().forEach(owing::add);
     WorkListQueries lists = new WorkListQueries(request);
     WorkRowMapper mapper = new WorkRowMapper(request, lists.owingScope().responsibleParty());
-    return request
-        .tx()
-        .dueDates()
-        .next(
-            request.partnership(), lists.to(), DueFilter.all().owedBy(owing), 0, Integer.MAX_VALUE)
-        .stream()
+    return lists.deadlinesOf(owing).stream()
         .filter(item -> vacancies.of(item).isPresent() && wanted.test(item))
         .map(mapper::of)
         .toList();

@@ -147,14 +147,12 @@ public record WorkListQueries(RequestContext request) {
   }
 
   List<ListRows.WorkRow> owedBy(Set<String> owners) {
-    WorkRowMapper mapper = new WorkRowMapper(request, Set.of());
-    return request
-        .tx()
-        .dueDates()
-        .next(partnership(), to(), DueFilter.all().owedBy(owners), 0, Integer.MAX_VALUE)
-        .stream()
-        .map(mapper::of)
-        .toList();
+    return deadlinesOf(owners).stream().map(new WorkRowMapper(request, Set.of())::of).toList();
+  }
+
+  List<DueItem> deadlinesOf(Set<String> owners) {
+    DueFilter owed = DueFilter.all().owedBy(owners);
+    return request.tx().dueDates().next(partnership(), to(), owed, 0, Integer.MAX_VALUE);
   }
 
   /** Returns the caller's access scope with the codes of the task owners that they act for. */

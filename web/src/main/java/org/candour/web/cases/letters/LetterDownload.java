@@ -32,9 +32,7 @@ public class LetterDownload extends AbstractController {
             kind ->
                 letterService.write(
                     user(), reference, review, kind, kind == LetterKind.AGENCY ? agency : referral))
-        .map(
-            paper ->
-                format.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper))
+        .map(paper -> DownloadResponses.pdfOrWord(format, paper))
         .orElseThrow(NotFoundException::new);
   }
 }

@@ -105,7 +105,6 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
   }
 
   private static Optional<Field> source(Field part) {
-
     return RELATIVE_FIELDS.stream()
         .filter(field -> field.id().equals(DETAILS.get(part.meaningInFamily())))
         .filter(

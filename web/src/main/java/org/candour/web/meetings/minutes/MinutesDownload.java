@@ -29,6 +29,6 @@ public class MinutesDownload extends AbstractController {
   public Response file(@PathParam("form") String form) {
     GeneratedPaper paper =
         MinutesPaper.of(found(minutesService.view(user(), body, meeting, Optional.of(version))));
-    return form.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper);
+    return DownloadResponses.pdfOrWord(form, paper);
   }
 }
