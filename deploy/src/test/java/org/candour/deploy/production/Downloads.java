@@ -1,8 +1,10 @@
 package org.candour.deploy.production;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,12 +65,17 @@ final class Downloads {
         .resolve("environment");
   }
 
-  private static Path fetch(String script, String source, String... packages)
+  private static synchronized Path fetch(String script, String source, String... packages)
       throws IOException, InterruptedException {
     Path folder = CACHE.resolve(String.join("+", packages).replace('=', '-'));
     Path complete = folder.resolve("complete");
-    if (!Files.exists(complete)) {
-      Files.createDirectories(folder);
+    Path lock = Files.createDirectories(folder).resolve("lock");
+    try (FileChannel channel =
+        FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      channel.lock(); // another test process may want the same packages
+      if (Files.exists(complete)) {
+        return folder;
+      }
       List<String> command = new ArrayList<>(List.of("sh", "-ec", script, "sh"));
       command.addAll(List.of(packages));
       CommandRun run = CommandRun.of(new ProcessBuilder(command).directory(folder.toFile()));
