@@ -44,7 +44,7 @@ import org.junit.jupiter.api.TestInstance;
  *
  * <p>A wrongly filled URL would be refused, and so would look isolated. The test therefore also
  * requests each route with the partnership's own records, and fails if the route answers no one.
- * {@code deploy/test} skips that check for a write that names no record.
+ * {@code deploy/test} checks only the reads in this way.
  *
  * <p>{@code deploy/test} asks for MK Together's records, as Dudley's business unit and as a
  * visitor. {@code deploy/test whole} crawls the other way, with more roles. It also puts foreign
@@ -162,7 +162,7 @@ class IsolationIT {
   private List<CrawlEndpoint> fill(OwnTenantCrawl each, Tenant home, Tenant... fallbacks) {
     String partnership = home.records().partnership();
     TenantTestData forApi = made(partnership, true);
-    TenantTestData forPages = made(partnership, true);
+    TenantTestData forPages = DEPTH == Depth.ONCE ? forApi : made(partnership, true);
     List<CrawlEndpoint> routes =
         each.fill(home, forApi, forPages, List.of(fallbacks), IsolationIT::needsControl);
     foundNowhere.putAll(each.foundNowhere());
@@ -170,15 +170,11 @@ class IsolationIT {
     return routes;
   }
 
-  /**
-   * A write that names no record cannot be refused for a wrongly filled id. Its own request matters
-   * only to the depths that put foreign values in it.
-   */
+  /** The short crawl's only own writes are those that start a trial, whose result a GET reads. */
   private static boolean needsControl(CrawlEndpoint route) {
     return DEPTH != Depth.ONCE
         || route.method().equals("GET")
-        || route.template().endsWith("/frameworks/trial/cases") // its GET reads the result
-        || route.path().stream().anyMatch(name -> !name.equals("partnership"));
+        || route.template().matches("/api/.*/(trial|frameworks/[^/]+/cases)");
   }
 
   private TenantTestData made(String partnership) {
