@@ -1,7 +1,7 @@
-# The cases that JourneysIT plays, in the words of the pages.
+# The cases that EveryJourneyIT plays, in the words of the pages.
 #
 #   policy, type      the partnership or template, and the name of its type of review
-#   main              true for the journeys that the short suite plays
+#   main              true for the journey that the short suite plays
 #   cases             how many are played side by side; 2 if it is not given
 #   age               of the person whom the case is about; 7 if it is not given
 #   answers           a pattern for a question, and its answer: an option, "all" options, the "last" option, a number of days from today,
@@ -46,7 +46,7 @@ press otherwise: [Back to the return, "Appoint .*", Save attendance, ".*: Ye.* Z
 
 journeys:
   stockport-learning-review:
-    { policy: stockport, type: Case referred to the panel, main: true, press first: [Write the chronology], choose: [Multi-Agency Learning Review, Critical incident.*],
+    { policy: stockport, type: Case referred to the panel, press first: [Write the chronology], choose: [Multi-Agency Learning Review, Critical incident.*],
       answers: { Serious Case Review are likely: "No", ^Date of death: skip } }
   kent-rapid-review: { policy: kent, type: Rapid Review, choose: ["No (further )?(review|action).*"] }
   mk-child-rapid-review: { policy: mk-together, type: Rapid Review (child), main: true, choose: ["No (further )?(review|action).*"] }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 @Tag("database")
 @DisplayName("Backups and exports of a service with a backup key and a bucket")
 class EncryptedBackupTest {
@@ -136,7 +137,6 @@ class EncryptedBackupTest {
   }
 
   @Test
-  @Tag("long")
   void a_trial_writes_only_to_a_spare_bucket_and_database() throws Exception {
     Map<String, String> liveBucket = Map.of("candour.files.store", live.bucket.url());
     try (BucketInstallation to = emptyInstallation()) {
@@ -162,7 +162,6 @@ class EncryptedBackupTest {
   }
 
   @Test
-  @Tag("long")
   void a_real_restore_writes_to_the_live_bucket_only_when_its_service_has_stopped()
       throws Exception {
     Map<String, String> liveBucket = Map.of("candour.files.store", live.bucket.url());
@@ -226,7 +225,6 @@ class EncryptedBackupTest {
   }
 
   @Test
-  @Tag("long")
   void a_backup_that_only_verifies_the_bucket_is_not_restored_without_its_files_unless_allowed()
       throws Exception {
     Path small = newPath();

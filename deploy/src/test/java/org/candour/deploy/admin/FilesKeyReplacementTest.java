@@ -32,6 +32,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 @Tag("database")
 @DisplayName("Replacing the files key")
 class FilesKeyReplacementTest {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-@DisplayName("A rapid review and a learning review, through the pages")
+@DisplayName("A rapid review, through the pages")
 class MainJourneysIT {
   private static Setting setting;
 

@@ -42,7 +42,6 @@ import org.junit.jupiter.api.Test;
  * copy.
  */
 @Tag("simulation")
-@Tag("invariant")
 @Tag("sampled")
 @Tag("database")
 @DisplayName("No reader sees a new word")

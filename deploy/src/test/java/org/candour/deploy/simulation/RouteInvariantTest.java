@@ -20,7 +20,6 @@ import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.launch.TestScope;
 import org.candour.deploy.simulation.RoutedReferral.Route;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
@@ -40,12 +39,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * export and the redacted copy must agree too. The test then opens a second review, whose pack must
  * have the referral.
  *
- * <p>By every route the uncle must read nothing, and the neighbour must keep his access. The short
- * suite tries four routes under one policy.
+ * <p>By every route the uncle must read nothing, and the neighbour must keep his access.
  */
 @Tag("simulation")
 @Tag("invariant")
-@Tag("sampled")
+@Tag("long")
 @Tag("database")
 @DisplayName("However a referral arrives")
 class RouteInvariantTest {
@@ -58,8 +56,7 @@ class RouteInvariantTest {
   private PersonId neighbour;
 
   static List<Policy> policies() {
-    return Policy.namedOr(
-        TestScope.WHOLE ? Policy.distinct() : List.of(new Policy("mk-together", false)));
+    return Policy.namedOr(Policy.distinct());
   }
 
   @ParameterizedTest
@@ -101,9 +98,6 @@ class RouteInvariantTest {
   }
 
   private Set<Route> publicRoutes() {
-    if (!TestScope.WHOLE) {
-      return EnumSet.of(Route.WAITING, Route.ACCEPTED, Route.ADDED);
-    }
     Set<Route> routes = EnumSet.complementOf(EnumSet.of(Route.SIGNED_IN));
     if (RoutedReferral.ledElsewhere(world).isEmpty()) {
       routes.remove(Route.LED_ELSEWHERE);

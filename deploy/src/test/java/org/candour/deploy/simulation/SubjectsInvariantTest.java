@@ -1,11 +1,8 @@
 package org.candour.deploy.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.deploy.simulation.UnfoldingCase.Arrival.BROTHER_IS_HARMED;
-import static org.candour.deploy.simulation.UnfoldingCase.Arrival.INES_DIES;
 import static org.candour.deploy.simulation.UnfoldingCase.Arrival.PANEL_DECIDES;
 import static org.candour.deploy.simulation.UnfoldingCase.Arrival.RAPID_REVIEW_OPENS;
-import static org.candour.deploy.simulation.UnfoldingCase.Arrival.SCHOOL_REFERS;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +16,6 @@ import java.util.stream.Stream;
 import org.candour.application.common.command.PublicReferralCommand.PersonChoice.Place;
 import org.candour.application.common.command.TenantUser;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.launch.TestScope;
 import org.candour.deploy.simulation.UnfoldingCase.Arrival;
 import org.candour.deploy.simulation.UnfoldingCase.Setting;
 import org.candour.domain.pathway.StepItems;
@@ -54,9 +50,9 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>The case keeps every name and detail that the school gave.
  * </ul>
  *
- * <p>The whole suite also enters three residents and a pair of twins with each person first, and
- * makes the residents subjects after the referral. It compares everything that the business manager
- * can read when the family must be told. Two kinds of difference are allowed:
+ * <p>It also enters three residents and a pair of twins with each person first, and makes the
+ * residents subjects after the referral. It compares everything that the business manager can read
+ * when the family must be told. Two kinds of difference are allowed:
  *
  * <ul>
  *   <li>The views of the case and its family may differ, because released API fields describe the
@@ -64,13 +60,9 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>The history, the export, the redacted copy and a pack's papers may differ, because they
  *       reproduce the entries as they were made.
  * </ul>
- *
- * <p>The short suite tries two orders of arrival in one policy. The whole suite shares all 60
- * between two policies.
  */
 @Tag("simulation")
-@Tag("invariant")
-@Tag("sampled")
+@Tag("long")
 @Tag("database")
 @DisplayName("The order in which people, referrals, deaths and reviews arrive")
 class SubjectsInvariantTest {
@@ -95,20 +87,10 @@ class SubjectsInvariantTest {
           "recommendation",
           "national-panel-outcome");
 
-  /**
-   * The short suite's orders. The school and the death come early in one, and late in the other.
-   */
-  private static final List<List<Arrival>> SAMPLE =
-      List.of(
-          List.of(SCHOOL_REFERS, RAPID_REVIEW_OPENS, BROTHER_IS_HARMED, PANEL_DECIDES, INES_DIES),
-          List.of(BROTHER_IS_HARMED, INES_DIES, RAPID_REVIEW_OPENS, PANEL_DECIDES, SCHOOL_REFERS));
-
-  /** The whole suite shares out every order among the ways of merging, in each of two policies. */
+  /** Shares out all 60 orders among the ways of merging, in each of two policies. */
   @TestFactory
+  @Tag("invariant")
   Stream<DynamicTest> leaves_the_sent_report_true() {
-    if (!TestScope.WHOLE) {
-      return Stream.of(unfold(KENT, Place.SUBJECT, SAMPLE));
-    }
     List<List<Arrival>> orders = new Dice(new Random(SEED)).shuffled(orders(List.of()).toList());
     List<DynamicTest> tests = new ArrayList<>();
     List<Setting> settings = List.of(KENT, MK);
@@ -173,14 +155,12 @@ class SubjectsInvariantTest {
 
   /** {@link SubjectDocumentsTest} says what must be said of them. */
   @Test
-  @Tag("long")
   void changes_nothing_that_is_said_of_unrelated_residents() throws Exception {
     SeveralSubjects residents = SeveralSubjects.residents();
     assertSame(compare(residents), observe(residents, false), "subjects added later");
   }
 
   @Test
-  @Tag("long")
   void changes_nothing_that_is_said_of_twins() throws Exception {
     compare(SeveralSubjects.twins());
   }

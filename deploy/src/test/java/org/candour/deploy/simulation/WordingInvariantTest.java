@@ -9,7 +9,6 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.launch.TestScope;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
@@ -24,12 +23,11 @@ import org.junit.jupiter.api.TestFactory;
  * <p>One thing may differ. If an owner has several undated duties and nothing else ranks them,
  * their list offers the one that the policy gives first.
  *
- * <p>Only the whole suite opens a second review or moves a case. The reason for a request for
- * access must never count as a name.
+ * <p>The reason for a request for access must never count as a name.
  */
 @Tag("simulation")
 @Tag("invariant")
-@Tag("sampled")
+@Tag("long")
 @Tag("database")
 @DisplayName("A policy's ids, names, captions and order of independent steps")
 class WordingInvariantTest {
@@ -40,9 +38,7 @@ class WordingInvariantTest {
 
   @TestFactory
   Stream<DynamicTest> change_no_verdict_date_task_reader_name_match_or_figure() {
-    return Policy.namedOr(
-            TestScope.WHOLE ? Policy.distinct() : List.of(new Policy("stockport", false)))
-        .stream()
+    return Policy.namedOr(Policy.distinct()).stream()
         .map(
             policy ->
                 DynamicTest.dynamicTest(policy.id() + ", seed " + SEED, () -> compare(policy)));
@@ -81,14 +77,8 @@ class WordingInvariantTest {
     try (InstallationFixture installation = InstallationFixture.create()) {
       World world = World.open(installation, text, SEED).thorough();
       Conclusions conclusions = new Conclusions(world, new Observations(world, installation));
-      Simulation simulation =
-          new Simulation(
-              world,
-              conclusions,
-              TestScope.WHOLE ? Simulation.EVENTS : Simulation.TALLIED_EVENTS,
-              false);
-      for (ReviewType type :
-          world.reviewTypes().subList(0, TestScope.WHOLE ? world.reviewTypes().size() : 1)) {
+      Simulation simulation = new Simulation(world, conclusions, Simulation.EVENTS, false);
+      for (ReviewType type : world.reviewTypes()) {
         requestAccess(world, simulation.refer(type, Plot.Depth.DEEP));
         simulation.finish();
       }

@@ -11,7 +11,6 @@ import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.config.Sample;
 import org.candour.config.UploadContext;
 import org.candour.config.builder.RandomEditor.Edit;
 import org.candour.config.builder.RandomEditor.Kind;
@@ -52,10 +51,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>a version of a document is approved, or published, before every sign-off has agreed it
  * </ul>
  *
- * <p>The whole suite tries every type of step at every place in the blank review and of short
- * pathways. In a long pathway, each seed tries one type at each place.
+ * <p>It tries every type of step at every place in the blank review and of short pathways. In a
+ * long pathway, each seed tries one type at each place.
  */
-@Tag("sampled")
+@Tag("long")
 class EditorInvariantTest {
   private static final String BLANK = "blank";
   private static final int MAX_TRIES = 4;
@@ -81,7 +80,6 @@ class EditorInvariantTest {
                             .map(type -> policy + "/" + type.id()));
     return Stream.concat(Stream.of(BLANK), bundled)
         .filter(review -> review.matches(only))
-        .limit(Sample.size(1, Integer.MAX_VALUE))
         .flatMap(
             review ->
                 IntStream.range(first, first + seeds).mapToObj(seed -> Arguments.of(review, seed)));
@@ -108,8 +106,8 @@ class EditorInvariantTest {
   void the_engine_does_what_the_editor_shows(String review, int seed) {
     start(review, seed);
     List<Kind> kinds = new ArrayList<>(List.of(Kind.values()));
-    kinds.addAll(Collections.nCopies(Sample.size(0, 3), Kind.OUTCOME));
-    kinds.addAll(Collections.nCopies(Sample.size(0, 2), Kind.ADD));
+    kinds.addAll(Collections.nCopies(3, Kind.OUTCOME));
+    kinds.addAll(Collections.nCopies(2, Kind.ADD));
     Collections.shuffle(kinds, random);
     int built = edits.size();
     for (Kind kind : kinds) {
@@ -123,7 +121,6 @@ class EditorInvariantTest {
   }
 
   /** A long bundled pathway gets one type at each place for each seed, and is not played. */
-  @Tag("long")
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("runs")
   void a_type_that_is_offered_works_with_nothing_more_to_set(String review, int seed) {

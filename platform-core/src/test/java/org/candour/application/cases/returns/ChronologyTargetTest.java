@@ -261,6 +261,7 @@ class ChronologyTargetTest {
   }
 
   @Test
+  @Tag("long")
   void counts_only_entries_towards_the_limit() throws Exception {
     assertThat(preview("Date,Event\n" + "1/1/2026,Seen\n\n\n".repeat(4_000)).taken())
         .hasSize(4_000);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("sampled")
+@Tag("long")
 @OnDatabase
 @DisplayName("Cached and fresh answers agree")
 class CachedAnswersTest {
@@ -59,7 +59,7 @@ class CachedAnswersTest {
   private boolean conflicted;
 
   static LongStream seeds() {
-    return Boolean.getBoolean("candour.test.whole") ? LongStream.of(2, 3, 4) : LongStream.of(1);
+    return LongStream.of(1, 2, 3);
   }
 
   @ParameterizedTest(name = "seed {0}")

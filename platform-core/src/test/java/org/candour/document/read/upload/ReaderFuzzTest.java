@@ -32,10 +32,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Each reader must answer or refuse a damaged file by itself, without reaching a worker's limits.
  */
-@Tag("sampled")
+@Tag("long")
 class ReaderFuzzTest {
-  private static final int ROUNDS =
-      Integer.getInteger("candour.fuzz.rounds", Boolean.getBoolean("candour.test.whole") ? 40 : 4);
+  private static final int ROUNDS = Integer.getInteger("candour.fuzz.rounds", 40);
   private static final long SEED = Long.getLong("candour.fuzz.seed", 1);
   private static final String OPEN_XML = "application/vnd.openxmlformats-officedocument.";
   private static final WorkerPool WORKERS = new WorkerPool();

@@ -102,6 +102,7 @@ class AttachedDocumentTest {
   }
 
   @Test
+  @Tag("long")
   void files_with_more_than_a_pack_can_hold_are_listed_without_being_converted()
       throws IOException {
     byte[] word =

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Office files converted by the real LibreOffice. */
 @Tag("installed")
+@Tag("long")
 class ConvertedDocumentTest {
   private static final Optional<OfficeConverter> CONVERTER =
       Optional.of(new OfficeConverter(LibreOffice.program(), Duration.ofMinutes(3)));
@@ -63,7 +64,6 @@ class ConvertedDocumentTest {
   }
 
   @Test
-  @Tag("long")
   void each_other_format_is_printed_with_its_layout_and_without_what_it_hides() throws Exception {
     byte[] doc = LibreOffice.save(SampleFiles.rtfReturn(), "rtf", "Rich Text Format", "doc");
 
@@ -91,7 +91,6 @@ class ConvertedDocumentTest {
   }
 
   @Test
-  @Tag("long")
   void a_workbook_that_would_lose_rows_or_columns_on_paper_is_printed_as_a_table()
       throws IOException {
     PrintedFile pack =
@@ -115,7 +114,6 @@ class ConvertedDocumentTest {
   }
 
   @Test
-  @Tag("long")
   void a_word_file_of_500_pages_keeps_its_pages() throws IOException {
     PrintedFile pack = PrintedFile.of(CONVERTER, attached(SampleFiles.wordPages(500)));
 
@@ -125,7 +123,6 @@ class ConvertedDocumentTest {
   }
 
   @Test
-  @Tag("long")
   void a_shape_hides_text_with_the_converter_and_without_it() throws Exception {
     byte[] rtf = SampleFiles.rtfWithShape();
     PrintedFile converted = PrintedFile.of(CONVERTER, attached(rtf));
