@@ -9,6 +9,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.Properties;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.launch.Polling;
 import org.candour.deploy.mail.SecondMailNode;
 import org.candour.deploy.simulation.SimulatedPartnership;
 import org.candour.domain.tenancy.PartnershipId;
@@ -84,26 +87,39 @@ final class Setting implements AutoCloseable {
     return home.resolve("/public/" + partnership(policy).id() + "/refer");
   }
 
-  /** Sends a partnership's emails now. They normally wait a few minutes, to go as a digest. */
+  /**
+   * Sends a partnership's emails now. They normally wait a few minutes, to go as a digest. One
+   * delivery may not be enough, because it stops at an email that the demo's own job is sending.
+   */
   void deliverMail(String policy) {
     String id = partnership(policy).id();
+    URI publicUrl = URI.create("http://" + home.getAuthority());
+    var node = new SecondMailNode(store, clock(), mailServer.getSmtp().getPort(), publicUrl);
+    String waiting = " where partnership = ? and state = 'waiting'";
     try (Connection database =
             DriverManager.getConnection(jdbc("url"), jdbc("user"), jdbc("password"));
         PreparedStatement hurry =
             database.prepareStatement(
                 "update outbox set put_at = put_at - interval 15 minute, next_at = next_at - interval 15 minute"
-                    + " where partnership = ? and state = 'waiting'")) {
+                    + waiting);
+        PreparedStatement unsent =
+            database.prepareStatement(
+                "select 1 from outbox"
+                    + waiting
+                    + " and greatest(put_at + interval 15 minute, next_at) <= ?")) {
       hurry.setString(1, id);
       hurry.executeUpdate();
+      unsent.setString(1, id);
+      unsent.setObject(2, LocalDateTime.ofInstant(clock().instant(), ZoneOffset.UTC));
+      Polling.until(
+          "the emails have gone",
+          () -> {
+            node.deliver(new PartnershipId(id), cache);
+            return !unsent.executeQuery().next();
+          });
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
-    new SecondMailNode(
-            store,
-            clock(),
-            mailServer.getSmtp().getPort(),
-            URI.create("http://" + home.getAuthority()))
-        .deliver(new PartnershipId(id), cache);
   }
 
   /** Returns the link in a person's newest email about a case. */
