@@ -80,9 +80,11 @@ x-key-groups:
   # Release 1.0.0 cannot parse a policy that has one, as a key or as a value.
   added in 1 1: [board paper, warnings, open delays, the delay, means, yes if, leads to, measured by, key events in, national panel, same as, without a meeting, the request,
     unless heard, departures cover, sign off]
-  # The same for every release so far.
-  unreleased: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation,
+  # The same for releases 1.0.0 and 1.1.0.
+  added in 1 2: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation,
     done by opening]
+  # The same for every release so far.
+  unreleased: []
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 

@@ -61,7 +61,7 @@ class StoredEntriesTest {
 
   @Test
   void keeps_each_new_kind_of_entry_from_nodes_of_the_previous_release() {
-    int kindsInPreviousRelease = 192;
+    int kindsInPreviousRelease = 193;
     assertEquals(
         kindsInPreviousRelease,
         SealedTypes.leaves(JournalEvent.class)

@@ -226,6 +226,9 @@ final class FrameworkRootParser {
     if (root.hasAnywhere(KeyGroup.UNRELEASED.keys())) {
       return OldestReader.UNRELEASED;
     }
+    if (root.hasAnywhere(KeyGroup.ADDED_IN_1_2.keys())) {
+      return OldestReader.RELEASE_1_2;
+    }
     return root.hasAnywhere(KeyGroup.ADDED_IN_1_1.keys())
         ? OldestReader.RELEASE_1_1
         : OldestReader.RELEASE_1_0;

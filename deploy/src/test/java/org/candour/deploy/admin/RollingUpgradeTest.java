@@ -14,6 +14,8 @@ import org.candour.application.policy.DraftView;
 import org.candour.application.policy.VersionView;
 import org.candour.deploy.PreviousRelease;
 import org.candour.domain.journal.DelayEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,15 +49,40 @@ class RollingUpgradeTest {
       newer.wasProbed(Duration.ZERO);
       done(office.version(BEN, approve));
 
-      assertThat(refusesADelay(own.store())).isFalse();
+      assertThat(refuses(DelayEvent.DelayStarted.class, own.store())).isFalse();
       older.wasProbed(Duration.ZERO);
-      assertThat(refusesADelay(own.store())).isTrue();
+      assertThat(refuses(DelayEvent.DelayStarted.class, own.store())).isTrue();
       assertThat(RollingUpgrade.READINESS_LEASE).isNotIn(older.lease(), newer.lease());
     }
   }
 
-  private static boolean refusesADelay(Store store) {
-    return store.inTransactionWithRetry(
-        tx -> RollingUpgrade.refuses(DelayEvent.DelayStarted.class, tx));
+  @Test
+  void holds_back_what_release_1_2_added_only_for_an_earlier_node() throws Exception {
+    try (InstallationFixture own = InstallationFixture.create()) {
+      PolicyEditingFixture office = PolicyEditingFixture.begunEarlier(own, "northshire");
+      // The leases that releases 1.1.0 and 1.2.0 take, whatever the constants say.
+      PreviousRelease older = new PreviousRelease(own.store(), "ready-3");
+      PreviousRelease newer = new PreviousRelease(own.store(), "ready-4");
+      DraftView draft =
+          office.changed(
+              ANN,
+              office.begunWithoutGap(),
+              "\nfacts:\n",
+              "$0  since: { name: Since, takes: date, means: start of the period under review }\n");
+
+      new PreviousRelease(own.store()).assertBlocks(() -> office.sent(draft, FROM));
+      older.assertBlocks(() -> office.sent(draft, FROM));
+      newer.wasProbed(Duration.ZERO);
+      done(office.sent(draft, FROM));
+
+      assertThat(refuses(ReviewEvent.ReviewSetAside.class, own.store())).isFalse();
+      older.wasProbed(Duration.ZERO);
+      assertThat(refuses(ReviewEvent.ReviewSetAside.class, own.store())).isTrue();
+      assertThat(RollingUpgrade.READINESS_LEASE).isNotEqualTo(newer.lease());
+    }
+  }
+
+  private static boolean refuses(Class<? extends JournalEvent> kind, Store store) {
+    return store.inTransactionWithRetry(tx -> RollingUpgrade.refuses(kind, tx));
   }
 }

@@ -4,5 +4,6 @@ package org.candour.domain.framework;
 public enum OldestReader {
   RELEASE_1_0,
   RELEASE_1_1,
+  RELEASE_1_2,
   UNRELEASED
 }

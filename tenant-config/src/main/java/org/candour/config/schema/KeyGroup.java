@@ -37,6 +37,7 @@ public enum KeyGroup {
   CUMULATIVE_LISTS,
 
   ADDED_IN_1_1,
+  ADDED_IN_1_2,
   UNRELEASED,
   EXAMPLE_TEXT;
 

@@ -26,12 +26,15 @@ import org.candour.domain.rule.Reason;
  * before that must be stopped for an upgrade.
  */
 public final class RollingUpgrade {
-  public static final String READINESS_LEASE = "ready-4";
+  public static final String READINESS_LEASE = "ready-5";
+  public static final String RELEASE_1_2_LEASE = "ready-4";
   public static final String RELEASE_1_1_LEASE = "ready-3";
   public static final String RELEASE_1_0_LEASE = "ready-2";
 
   /** The kinds of entry that no release has yet. */
-  public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
+  public static final Set<Class<? extends JournalEvent>> NEW_EVENTS = Set.of();
+
+  private static final Set<Class<? extends JournalEvent>> RELEASE_1_2_EVENTS =
       Set.of(ReviewEvent.ReviewSetAside.class);
 
   private static final Set<Class<? extends JournalEvent>> RELEASE_1_1_EVENTS =
@@ -87,6 +90,9 @@ public final class RollingUpgrade {
     if (NEW_EVENTS.contains(kind)) {
       return OldestReader.UNRELEASED;
     }
+    if (RELEASE_1_2_EVENTS.contains(kind)) {
+      return OldestReader.RELEASE_1_2;
+    }
     return RELEASE_1_1_EVENTS.contains(kind) ? OldestReader.RELEASE_1_1 : OldestReader.RELEASE_1_0;
   }
 
@@ -94,7 +100,8 @@ public final class RollingUpgrade {
     return switch (reader) {
       case RELEASE_1_0 -> false;
       case RELEASE_1_1 -> isServing(RELEASE_1_0_LEASE, tx);
-      case UNRELEASED -> isServing(RELEASE_1_0_LEASE, tx) || isServing(RELEASE_1_1_LEASE, tx);
+      case RELEASE_1_2 -> isServing(RELEASE_1_1_LEASE, tx) || isOlderServing(OldestReader.RELEASE_1_1, tx);
+      case UNRELEASED -> isServing(RELEASE_1_2_LEASE, tx) || isOlderServing(OldestReader.RELEASE_1_2, tx);
     };
   }
 
