@@ -5,8 +5,8 @@ info:
   description: |
     The REST API for multi-tenant safeguarding practice reviews. Each partnership has its own framework.
 
-    This is the description of 2027-01-02: that date is the API version. Clients can request it by sending the
-    header `Candour-Description: 2027-01-02` with every request. Enum codes added later are returned only to
+    This is the description of 2027-01-04: that date is the API version. Clients can request it by sending the
+    header `Candour-Description: 2027-01-04` with every request. Enum codes added later are returned only to
     clients that request a newer version. Other clients get the nearest code that they know.
 
     * The token identifies the caller and the URL identifies the partnership. Permissions come from the

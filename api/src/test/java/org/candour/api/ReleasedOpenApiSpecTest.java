@@ -3,7 +3,6 @@ package org.candour.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.openapi.OpenApiAssembler;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +33,8 @@ class ReleasedOpenApiSpecTest {
   /** Keys that are documentation for people and mean nothing to API clients. */
   private static final Set<String> WORDS = Set.of("description", "summary", "example", "examples");
 
+  private static final Path RELEASED = Path.of("src/test/resources/released");
+
   private static final Map<LocalDate, JsonNode> DOCUMENTS = new HashMap<>();
   private static final Map<LocalDate, Set<String>> PARTS = new HashMap<>();
 
@@ -41,10 +43,21 @@ class ReleasedOpenApiSpecTest {
   private static final LocalDate LATEST = releases().max(LocalDate::compareTo).orElseThrow();
 
   static Stream<LocalDate> releases() {
-    return Stream.of(new File("src/test/resources/released").list())
+    return Stream.of(RELEASED.toFile().list())
         .filter(name -> name.startsWith("openapi-"))
         .map(name -> LocalDate.parse(name.replaceAll("openapi-|\\.yaml", "")))
         .sorted();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void is_the_file_that_was_released(LocalDate release) throws IOException {
+    String name = "openapi-" + release + ".yaml";
+    String checksum = ByteString.utf8(Files.readString(RELEASED.resolve(name))).sha256().hex();
+
+    assertThat(Files.readAllLines(RELEASED.resolve("checksums.txt")))
+        .as("A released specification never changes. Add a line only when you pin a release")
+        .contains(checksum + " " + name);
   }
 
   @ParameterizedTest
@@ -111,7 +124,7 @@ class ReleasedOpenApiSpecTest {
 
     assertThat(released)
         .as("A released fallback never changes, and a new code needs a date after %s", LATEST)
-        .isEqualTo(Files.readAllLines(Path.of("src/test/resources/released/fallbacks.txt")));
+        .isEqualTo(Files.readAllLines(RELEASED.resolve("fallbacks.txt")));
   }
 
   /**

@@ -128,7 +128,9 @@ public class DraftsResource extends AbstractResource {
             reviews.effects(user, view),
             DraftQuestions.about(comparison.get()),
             repairs.updated().size() + repairs.removed().size());
-    return commandOptions().strictness() == Strictness.FULL ? review : review.askingAboutExamples();
+    return commandOptions().strictness().includes(Strictness.RELEASE_1_2)
+        ? review
+        : review.askingAboutExamples();
   }
 
   /** Executes the command selected by {@code do}, such as undo, set aside or discard. */

@@ -408,7 +408,8 @@ class ApiIT {
         team.getWith(MK + "/cases", header, "2026-12-18").expectStatus(200).header(header));
     assertEquals(
         "Candour-Description: “Candour-Description” must be the date of an API version:"
-            + " 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26, 2026-12-30, 2026-12-31, 2027-01-02.\n",
+            + " 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26, 2026-12-30, 2026-12-31, 2027-01-02,"
+            + " 2027-01-04.\n",
         team.getWith(MK + "/cases", header, "2026-12-19").expectStatus(400).reasons());
   }
 

@@ -259,7 +259,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     write(new PolicyEvent.PolicySent(version, from, hash, writers));
     Framework sent = queries.texts().framework(ByteString.utf8(text));
     RollingUpgrade.requireReadable(sent, context.tx());
-    if (context.options().strictness() == Strictness.FULL && !sent.gaps().isEmpty()) {
+    if (context.options().strictness().includes(Strictness.RELEASE_1_2) && !sent.gaps().isEmpty()) {
       throw RollbackException.refused(sent.gaps().stream().map(PolicyGap::reason).toList());
     }
     notifyPeople(

@@ -250,9 +250,9 @@ record PublicationValidator(
     checklist.holds(caseFile, context.assessment().facts()).forEach(this::validateHold);
   }
 
-  /** A past event, or a released client's act, goes ahead with a note. */
+  /** A past event, or an act through a version before 2027-01-02, goes ahead with a note. */
   private void validateHold(PublicationChecklist.Item hold) {
-    if (context.proposal().strictness().includes(Strictness.FULL) && !context.reported()) {
+    if (context.proposal().strictness().includes(Strictness.RELEASE_1_2) && !context.reported()) {
       result.addViolation(Reason.of(hold.rule(), hold.detail()).withRemedy(hold.name() + "."));
     } else {
       result.note(Optional.empty(), hold.detail());

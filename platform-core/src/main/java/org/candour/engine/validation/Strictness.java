@@ -22,7 +22,10 @@ public enum Strictness {
   /** For API version 2026-12-31, which has the requirements of release 1.1.0. */
   RELEASE_1_1,
 
-  /** For pages, and an API version that has not been released. */
+  /** For API version 2027-01-02, which has the requirements of release 1.2.0. */
+  RELEASE_1_2,
+
+  /** For pages, and the API version that has not been released. */
   FULL;
 
   /** Whether the requirements that were introduced at that level apply at this one. */

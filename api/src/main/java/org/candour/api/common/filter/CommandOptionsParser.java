@@ -88,8 +88,11 @@ public record CommandOptionsParser(HttpHeaders headers) {
   }
 
   static Strictness strictness(LocalDate version, boolean strict) {
-    if (version.isAfter(ApiVersionFallbacks.DECEMBER_31)) {
+    if (version.isAfter(ApiVersionFallbacks.RELEASE_1_2)) {
       return Strictness.FULL;
+    }
+    if (version.isAfter(ApiVersionFallbacks.DECEMBER_31)) {
+      return Strictness.RELEASE_1_2;
     }
     if (version.isAfter(ApiVersionFallbacks.DECEMBER_30)) {
       return Strictness.RELEASE_1_1;

@@ -108,10 +108,10 @@ public record ImportRequest(
         : new Outcome.Done<>(ImportResult.unsaved(preview));
   }
 
-  /** Released versions accepted an unknown column, so they only get the preview's note. */
+  /** Versions before 2027-01-02 accepted an unknown column, so they only get the preview's note. */
   private void requireKnownColumns(ImportPreview<?> preview) {
     List<String> unknown = choices.unknownColumns(preview.columns());
-    if (strictness.includes(Strictness.FULL) && !unknown.isEmpty()) {
+    if (strictness.includes(Strictness.RELEASE_1_2) && !unknown.isEmpty()) {
       throw InvalidRequestException.of(
           "values", "This import has no column called “" + unknown.get(0) + "”.");
     }

@@ -79,11 +79,14 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   /** The API version of release 1.1.0. */
   public static final LocalDate DECEMBER_31 = LocalDate.of(2026, 12, 31);
 
-  /** The API version that follows release 1.1.0. */
-  public static final LocalDate JANUARY_2 = LocalDate.of(2027, 1, 2);
+  /** The API version of release 1.2.0. */
+  public static final LocalDate RELEASE_1_2 = LocalDate.of(2027, 1, 2);
+
+  /** The API version of the next release. It takes that release's name when it is pinned. */
+  public static final LocalDate UNRELEASED = LocalDate.of(2027, 1, 4);
 
   /** The version at the top of the specification. A fallback names its own date, never this. */
-  public static final LocalDate NEWEST = JANUARY_2;
+  public static final LocalDate NEWEST = UNRELEASED;
 
   /** The first API version with partial dates (a year, or a month and year). */
   public static final LocalDate PARTLY_KNOWN = DECEMBER;
@@ -316,7 +319,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ProtectionEvent.ProtectionsRecorded.class,
                   ReviewEvent.CasePassedOn.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
-          addedIn(JANUARY_2, ReviewEvent.ReviewSetAside.class)
+          addedIn(RELEASE_1_2, ReviewEvent.ReviewSetAside.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class));
 
   /** The version that introduced a code, and the code sent to older clients instead. */

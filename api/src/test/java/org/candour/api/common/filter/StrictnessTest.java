@@ -16,7 +16,8 @@ class StrictnessTest {
     "2026-12-26,PARTIAL,STRICT",
     "2026-12-30,STRICT,STRICT",
     "2026-12-31,RELEASE_1_1,RELEASE_1_1",
-    "2027-01-02,FULL,FULL"
+    "2027-01-02,RELEASE_1_2,RELEASE_1_2",
+    "2027-01-04,FULL,FULL"
   })
   void follows_the_version_and_a_strict_installation_adds_only_what_release_1_0_required(
       LocalDate version, Strictness own, Strictness onStrictInstallation) {

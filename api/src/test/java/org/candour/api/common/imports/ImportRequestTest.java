@@ -105,14 +105,15 @@ class ImportRequestTest {
   }
 
   @Test
-  void rejects_a_value_for_an_unknown_column_but_only_tells_a_released_client() {
+  void rejects_a_value_for_an_unknown_column_but_only_tells_a_client_of_an_earlier_version() {
     ImportChoices misspelt =
         new ImportChoices(
                 Map.of(), Map.of(new ImportChoices.ColumnText("stauts", "Left"), "left"), Set.of())
             .with(ImportOption.NO_LEAVERS);
 
     assertThat(
-            assertThrows(InvalidRequestException.class, () -> save(misspelt, Strictness.FULL))
+            assertThrows(
+                    InvalidRequestException.class, () -> save(misspelt, Strictness.RELEASE_1_2))
                 .reasons())
         .singleElement()
         .asString()
