@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("long")
 @Tag("database")
 @DisplayName("Backups and exports of a service with a backup key and a bucket")
 class EncryptedBackupTest {
@@ -81,6 +80,17 @@ class EncryptedBackupTest {
   }
 
   @Test
+  void an_encrypted_backup_restores_a_case_and_its_file() throws Exception {
+    assertThat(isAge(backup.resolve("rows/person.jsonl.gz.age"))).isTrue();
+    try (BucketInstallation to = emptyInstallation()) {
+      to.restore(backup, serviceKeys, AS_SET).expect(0, "1 file read back whole");
+
+      assertThat(to.download(reference, file)).isEqualTo(NOTE);
+    }
+  }
+
+  @Test
+  @Tag("long")
   void all_data_is_stored_in_the_age_format() throws IOException {
     try (Stream<Path> all = Files.walk(backup)) {
       assertThat(all.filter(Files::isRegularFile).filter(path -> !isAge(path)))
@@ -105,6 +115,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void restores_into_an_empty_database_and_bucket_and_leaves_newer_files_until_told()
       throws Exception {
     String newer = "kent/" + "0".repeat(26) + "/0";
@@ -137,6 +148,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void a_trial_writes_only_to_a_spare_bucket_and_database() throws Exception {
     Map<String, String> liveBucket = Map.of("candour.files.store", live.bucket.url());
     try (BucketInstallation to = emptyInstallation()) {
@@ -162,6 +174,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void a_real_restore_writes_to_the_live_bucket_only_when_its_service_has_stopped()
       throws Exception {
     Map<String, String> liveBucket = Map.of("candour.files.store", live.bucket.url());
@@ -225,6 +238,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void a_backup_that_only_verifies_the_bucket_is_not_restored_without_its_files_unless_allowed()
       throws Exception {
     Path small = newPath();
@@ -243,6 +257,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void a_file_that_the_bucket_lacks_is_named_by_every_command() {
     live.bucket.objects.remove("kent/" + file + "/1");
     String missing = "1 file is missing from the bucket, or may not be read: kent/" + file;
@@ -255,6 +270,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void verify_says_intact_only_after_reading_the_bucket() {
     live.verify(AS_SET).expect(0, "kent: intact", "1 file read whole");
     assertThat(live.verify(Map.of("candour.files.store", "")).expect(2, "NOT FULLY CHECKED"))
@@ -265,6 +281,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void a_file_that_the_service_deletes_during_a_backup_is_no_fault() throws Exception {
     try (BucketInstallation busy = emptyInstallation()) {
       String deleted = busy.attach(busy.openCase(), "A note.");
@@ -285,6 +302,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void a_backup_or_export_without_the_data_directory_is_no_success() {
     Map<String, String> elsewhere =
         Map.of(
@@ -299,6 +317,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void nothing_is_written_if_the_key_is_lost() {
     Path folder = newPath();
     live.backUp(folder, Map.of(KEY, newPath().toString())).expect(2, "No backup was made.");
@@ -324,6 +343,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void an_export_is_encrypted_and_carries_the_files_of_the_bucket() throws Exception {
     Path export = newPath();
     export(export).expect(0, "It is encrypted");
@@ -345,6 +365,7 @@ class EncryptedBackupTest {
   }
 
   @Test
+  @Tag("long")
   void an_export_that_fails_leaves_no_file() {
     Path export = newPath();
     live.bucket.beforeEachRequest =
@@ -358,6 +379,7 @@ class EncryptedBackupTest {
   }
 
   @ParameterizedTest(name = "bucket at \"{0}\", prefix \"{1}\"")
+  @Tag("long")
   @CsvSource({"/files, ''", "/files, /live", "'', ''", "'', /live"})
   void a_bucket_is_listed_whichever_way_its_url_names_it(String root, String prefix)
       throws IOException {

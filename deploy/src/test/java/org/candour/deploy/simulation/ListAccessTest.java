@@ -19,6 +19,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.candour.application.common.policytext.TemplateParameters;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.launch.TestScope;
 import org.candour.deploy.simulation.ListAccessRun.Seen;
 import org.candour.deploy.simulation.ListComparison.Aspect;
 import org.candour.deploy.simulation.ListComparison.Difference;
@@ -51,7 +52,7 @@ import org.junit.jupiter.api.TestFactory;
  * it does not know.
  */
 @Tag("lists")
-@Tag("long")
+@Tag("sampled")
 @Tag("database")
 @DisplayName("Lists and the journal agree on access")
 class ListAccessTest {
@@ -60,7 +61,8 @@ class ListAccessTest {
   private static final int SEEDS = Integer.getInteger("candour.simulation.seeds", 1);
   private static final String POLICY = System.getProperty("candour.simulation.policy", "");
 
-  private static final int LEAST_ACTS = 30;
+  /** The short run ends as soon as each event has happened. */
+  private static final int LEAST_ACTS = TestScope.WHOLE ? 30 : 0;
 
   private static final List<Event> EVENTS =
       Event.except(
@@ -75,7 +77,9 @@ class ListAccessTest {
                   Event.SUBJECT_ADDED,
                   Event.SUBJECT_DIES),
               "the lists are compared with journals, and an imported review has none",
-              List.of(Event.HISTORY_IMPORTED)));
+              List.of(Event.HISTORY_IMPORTED),
+              "they are too slow for the short suite",
+              TestScope.WHOLE ? List.of() : List.of(Event.REVIEW_OPENED, Event.CASE_MOVED)));
 
   /** Where the lists are known to disagree with the journal. */
   private static final Map<String, Predicate<Difference>> EXCEPTIONS =
@@ -129,8 +133,10 @@ class ListAccessTest {
   private static Map<String, Function<Services, Framework>> policies() {
     Map<String, Function<Services, Framework>> policies = new LinkedHashMap<>();
     policies.put("blind-and-declared", services -> openBlind(services, DECLARATION));
-    policies.put("blind", services -> openBlind(services, ""));
-    Policy.namedOr(Policy.distinct()).forEach(policy -> policies.put(policy.id(), policy::open));
+    if (TestScope.WHOLE || !POLICY.isEmpty()) {
+      policies.put("blind", services -> openBlind(services, ""));
+      Policy.namedOr(Policy.distinct()).forEach(policy -> policies.put(policy.id(), policy::open));
+    }
     policies.keySet().removeIf(id -> !POLICY.isEmpty() && !List.of(POLICY.split(",")).contains(id));
     return policies;
   }
