@@ -7,6 +7,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.List;
 import org.candour.application.common.store.admin.ClosingRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -47,5 +48,10 @@ public class JpaClosing {
     private static final long serialVersionUID = 1L;
     String partnership = "";
     int number;
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, number);
+    }
   }
 }

@@ -7,6 +7,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.List;
 import org.candour.application.common.store.returns.DraftAnswerRow;
 import org.candour.application.common.store.returns.ReturnKey;
 import org.candour.domain.tenancy.PartnershipId;
@@ -77,5 +78,10 @@ public class JpaDraftAnswer {
     String step = "";
     String agency = "";
     String field = "";
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, subject, review, step, agency, field);
+    }
   }
 }

@@ -112,5 +112,10 @@ public class JpaDraftRevision {
     String partnership = "";
     String draft = "";
     int revision;
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, draft, revision);
+    }
   }
 }

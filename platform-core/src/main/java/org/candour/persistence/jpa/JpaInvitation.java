@@ -7,6 +7,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.admin.InvitationRow;
 import org.candour.application.common.store.admin.PersonLinkRow;
@@ -127,5 +128,10 @@ public class JpaInvitation {
     private static final long serialVersionUID = 1L;
     String partnership = "";
     byte[] secret = {};
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, ByteString.of(secret));
+    }
   }
 }

@@ -5,6 +5,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
+import java.util.List;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 
@@ -39,5 +40,10 @@ public class JpaMinutesAssignment {
     String partnership = "";
     String body = "";
     String meeting = "";
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, body, meeting);
+    }
   }
 }

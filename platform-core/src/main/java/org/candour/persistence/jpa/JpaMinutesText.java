@@ -7,6 +7,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.List;
 import org.candour.application.common.store.minutes.MinutesTextRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -75,5 +76,10 @@ public class JpaMinutesText {
     String body = "";
     String meeting = "";
     String part = "";
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, body, meeting, part);
+    }
   }
 }

@@ -8,6 +8,7 @@ import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.notes.OwnNoteRow;
 import org.candour.domain.tenancy.PartnershipId;
@@ -70,5 +71,10 @@ public class JpaNote {
     String subject = "";
     String person = "";
     String about = "";
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, subject, person, about);
+    }
   }
 }

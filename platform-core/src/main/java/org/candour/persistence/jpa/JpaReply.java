@@ -7,6 +7,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.List;
 import org.candour.application.common.store.StoredReply;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -63,5 +64,10 @@ public class JpaReply {
     String person = "";
     String operation = "";
     String idempotencyKey = "";
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, person, operation, idempotencyKey);
+    }
   }
 }

@@ -7,6 +7,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.returns.ReturnApprovalRow;
 import org.candour.application.common.store.returns.ReturnKey;
@@ -85,5 +86,10 @@ public class JpaReturnApproval {
     String review = "";
     String step = "";
     String agency = "";
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, subject, review, step, agency);
+    }
   }
 }

@@ -7,6 +7,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
+import java.util.List;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
@@ -45,5 +46,10 @@ public class JpaReviewedSentence {
     private static final long serialVersionUID = 1L;
     String partnership = "";
     byte[] sentence = {};
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, ByteString.of(sentence));
+    }
   }
 }

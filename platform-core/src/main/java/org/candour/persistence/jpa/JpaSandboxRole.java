@@ -6,6 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
+import java.util.List;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 
@@ -37,5 +38,10 @@ public class JpaSandboxRole {
     private static final long serialVersionUID = 1L;
     String partnership = "";
     String person = "";
+
+    @Override
+    List<Object> parts() {
+      return List.of(partnership, person);
+    }
   }
 }
