@@ -57,7 +57,7 @@ record ExampleMeetingRunner(ExampleRun run) {
         new MeetingEvent.MeetingCalled(
             id, action.happened().orElse(new AtInstant(run.now())), MeetingMode.IN_ROOM));
     events.add(
-        new AgendaEvent.ItemListed(id, id + "-item", ExampleRun.CASE, of.review(), of.step()));
+        new AgendaEvent.ItemListed(id, id + "-item", InMemoryJournal.CASE, of.review(), of.step()));
     meeting
         .present()
         .forEach((personName, part) -> events.add(arrival(id, personName, part, constitution)));

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Post;
@@ -34,14 +35,23 @@ final class ExamplePeople {
 
   private ExamplePeople() {}
 
+  static Appointments of(Framework framework) {
+    return of(framework, List.of(), Set.of());
+  }
+
   static Appointments of(Framework framework, Example example) {
-    List<Appointment> all = new ArrayList<>(example.people());
+    return of(framework, example.people(), example.absent());
+  }
+
+  private static Appointments of(
+      Framework framework, List<Appointment> named, Set<String> vacantPosts) {
+    List<Appointment> all = new ArrayList<>(named);
     framework
         .posts()
         .values()
         .forEach(
             post -> {
-              if (!example.absent().contains(post.id())) {
+              if (!vacantPosts.contains(post.id())) {
                 all.addAll(holders(post, framework));
               }
             });

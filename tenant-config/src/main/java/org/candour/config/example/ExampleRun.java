@@ -20,12 +20,9 @@ import org.candour.domain.body.frequency.Occurrences;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -54,40 +51,30 @@ import org.candour.engine.validation.Ruling;
  * The in-memory state of a running example: one case, its bodies' meetings and the current time.
  */
 final class ExampleRun {
-  static final String CASE = "case";
   private static final Instant FIRST_MORNING = Instant.parse("2026-03-02T09:00:00Z");
 
   private final Framework framework;
-  private WorkingCalendar calendar;
-  private final List<JournalEntry> journal = new ArrayList<>();
-  private final Map<String, List<JournalEntry>> bodies = new HashMap<>();
+  private final InMemoryJournal journal;
   private final Map<String, String> reviews = new HashMap<>();
   private final Map<String, List<MeetingProgramme.Held>> held = new HashMap<>();
   private final Map<String, List<Occurrences.Time>> fulfilled = new HashMap<>();
   private final List<Occurrences.Occurrence> occurrences = new ArrayList<>();
   private final Set<Appointment> named;
-  private Appointments appointments;
   private Instant now = FIRST_MORNING;
-
-  /** The cached assessment of the case, cleared when an event is recorded or time passes. */
-  private Optional<Assessment> lastAssessment = Optional.empty();
 
   ExampleRun(Framework framework, WorkingCalendar calendar, Example example) {
     this.framework = inForce(framework, example);
-    this.calendar = calendar;
     this.named = new HashSet<>(example.people());
-    this.appointments = ExamplePeople.of(framework, example);
+    this.journal =
+        new InMemoryJournal(this.framework, calendar, ExamplePeople.of(framework, example));
   }
 
   private ExampleRun(ExampleRun other) {
     framework = other.framework;
-    calendar = other.calendar;
+    journal = new InMemoryJournal(other.journal);
     named = new HashSet<>(other.named);
-    appointments = other.appointments;
     now = other.now;
-    journal.addAll(other.journal);
     reviews.putAll(other.reviews);
-    other.bodies.forEach((body, all) -> bodies.put(body, new ArrayList<>(all)));
     other.held.forEach((body, all) -> held.put(body, new ArrayList<>(all)));
     other.fulfilled.forEach((duty, all) -> fulfilled.put(duty, new ArrayList<>(all)));
     occurrences.addAll(other.occurrences);
@@ -116,12 +103,12 @@ final class ExampleRun {
   }
 
   Appointments appointments() {
-    return appointments;
+    return journal.appointments();
   }
 
   /** Returns the posts that every agency must fill but that are vacant today. */
   List<VacantAgencyPost> vacantPosts() {
-    return Engine.vacantPosts(framework, appointments, today());
+    return Engine.vacantPosts(framework, appointments(), today());
   }
 
   Instant now() {
@@ -136,14 +123,14 @@ final class ExampleRun {
     if (!days.isEmpty()) {
       Map<LocalDate, String> closures = new HashMap<>();
       days.forEach(day -> closures.put(day, "Office closed"));
-      calendar = calendar.withClosures(calendar.name(), calendar.version() + 1, closures);
-      lastAssessment = Optional.empty();
+      WorkingCalendar calendar = calendar();
+      journal.setCalendar(calendar.withClosures(calendar.name(), calendar.version() + 1, closures));
     }
   }
 
   void advanceTo(Optional<Instant> later) {
     later.ifPresent(at -> now = at);
-    lastAssessment = Optional.empty();
+    journal.clearAssessment();
   }
 
   /** Returns the id of the review of this type, allocating one if needed. */
@@ -152,27 +139,15 @@ final class ExampleRun {
   }
 
   boolean isCaseOpened() {
-    return !journal.isEmpty();
-  }
-
-  private FrameworkHistory history() {
-    return new FrameworkHistory(List.of(framework));
+    return journal.isCaseOpened();
   }
 
   CaseFile caseFile() {
-    Map<String, List<MeetingDay>> meetings = new HashMap<>();
-    held.forEach(
-        (body, all) ->
-            meetings.put(
-                body, all.stream().map(m -> new MeetingDay(m.day(), Instant.MIN)).toList()));
-    return new CaseFile(
-        JournalSubject.ofCase(CASE), journal, history(), calendar.meeting(meetings), appointments);
+    return journal.caseFile();
   }
 
   Assessment status() {
-    Assessment read = lastAssessment.orElseGet(() -> Engine.assess(caseFile(), now, now));
-    lastAssessment = Optional.of(read);
-    return read;
+    return journal.assess(now);
   }
 
   Facts facts() {
@@ -225,12 +200,7 @@ final class ExampleRun {
 
   /** Submits events to the engine and appends them to the case journal if they are accepted. */
   Ruling submit(ExampleAction action, String by, List<JournalEvent> events) {
-    Ruling ruling = Engine.validate(caseFile(), status(), proposal(action, by, events));
-    if (ruling instanceof Ruling.Admitted admitted) {
-      journal.addAll(admitted.entries());
-      lastAssessment = Optional.empty();
-    }
-    return ruling;
+    return journal.submit(proposal(action, by, events));
   }
 
   /** Submits an event as a report rather than an act, dated now by default. */
@@ -249,11 +219,7 @@ final class ExampleRun {
 
   /** Submits events to a body's journal. */
   Ruling submitToBody(String body, ExampleAction action, String by, List<JournalEvent> events) {
-    Ruling ruling = Engine.validate(bodyFile(body), proposal(action, by, events));
-    if (ruling instanceof Ruling.Admitted admitted) {
-      bodies.computeIfAbsent(body, b -> new ArrayList<>()).addAll(admitted.entries());
-    }
-    return ruling;
+    return journal.submit(body, proposal(action, by, events));
   }
 
   /**
@@ -263,7 +229,7 @@ final class ExampleRun {
       Appointment proposed, Map<String, Value> declared, Optional<String> why) {
     Appointments others =
         new Appointments(
-            appointments.all().stream()
+            appointments().all().stream()
                 .filter(a -> named.contains(a) || !a.holding().equals(proposed.holding()))
                 .toList());
     AppointmentValidationResult result =
@@ -272,24 +238,14 @@ final class ExampleRun {
     if (result.isAccepted()) {
       List<Appointment> all = new ArrayList<>(others.all());
       all.add(proposed);
-      appointments = new Appointments(all);
-      lastAssessment = Optional.empty();
+      journal.setAppointments(new Appointments(all));
       named.add(proposed);
     }
     return result;
   }
 
   BodyFile bodyFile(String body) {
-    Map<String, Integer> versions = new HashMap<>();
-    Assessment read = status();
-    read.reviews().forEach(r -> versions.put(r.review(), r.version()));
-    return new BodyFile(
-        body,
-        bodies.getOrDefault(body, List.of()),
-        history(),
-        calendar,
-        appointments,
-        Map.of(CASE, new BodyFile.CaseSummary(read.facts(), versions)));
+    return journal.bodyFile(body, now);
   }
 
   /** Returns the history of standing duties, including what the case itself shows. */
@@ -299,12 +255,16 @@ final class ExampleRun {
   }
 
   WorkingCalendar calendar() {
-    return calendar;
+    return journal.calendar();
   }
 
   void recordMeetings(Map<String, List<MeetingProgramme.Held>> meetings) {
     meetings.forEach((body, all) -> held.computeIfAbsent(body, b -> new ArrayList<>()).addAll(all));
-    lastAssessment = Optional.empty();
+    Map<String, List<MeetingDay>> days = new HashMap<>();
+    held.forEach(
+        (body, all) ->
+            days.put(body, all.stream().map(m -> new MeetingDay(m.day(), Instant.MIN)).toList()));
+    journal.setMeetingDays(days);
   }
 
   void fulfil(Map<String, List<Occurrences.Time>> done) {
@@ -318,7 +278,7 @@ final class ExampleRun {
   }
 
   int meetings() {
-    return bodies.values().stream().mapToInt(List::size).sum();
+    return journal.countBodyEntries();
   }
 
   private Proposal proposal(ExampleAction action, String by, List<JournalEvent> events) {
@@ -346,8 +306,8 @@ final class ExampleRun {
 
   /** Gives a review's role to those who hold its post in the example. */
   void commissionHolders(HoldsReviewRole role) {
-    List<Appointment> all = new ArrayList<>(appointments.all());
-    appointments
+    List<Appointment> all = new ArrayList<>(appointments().all());
+    appointments()
         .on(today())
         .filter(held -> held.holding().equals(new HoldsPost(role.post())))
         .forEach(
@@ -359,8 +319,7 @@ final class ExampleRun {
                         role,
                         ExamplePeople.LONG_AGO,
                         Optional.empty())));
-    appointments = new Appointments(all);
-    lastAssessment = Optional.empty();
+    journal.setAppointments(new Appointments(all));
   }
 
   /** Returns a member of the business unit, who records on behalf of others. */
@@ -373,8 +332,8 @@ final class ExampleRun {
    * owners.
    */
   String holderOf(Owner owner) {
-    Owner.ResolutionContext seats = framework.seats(appointments, facts());
-    return appointments.all().stream()
+    Owner.ResolutionContext seats = framework.seats(appointments(), facts());
+    return appointments().all().stream()
         .map(Appointment::person)
         .distinct()
         .filter(person -> owner.isHeldBy(person, today(), seats))
@@ -385,7 +344,7 @@ final class ExampleRun {
 
   /** Returns the agency that a person acts for; empty for the partnership's own staff. */
   Optional<String> agencyOf(String person) {
-    return appointments.heldBy(ExamplePeople.person(person), today()).stream()
+    return appointments().heldBy(ExamplePeople.person(person), today()).stream()
         .map(Appointment::agency)
         .filter(framework.agencies()::containsKey)
         .findFirst();
