@@ -1,16 +1,21 @@
 package org.candour.persistence;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.candour.persistence.sql.Sql;
 import org.junit.jupiter.api.DisplayName;
@@ -31,6 +36,8 @@ class SchemaTest {
 
   private static final String TABLES =
       "select table_name from information_schema.tables where table_schema = database()";
+
+  private static final Pattern TABLE_ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\| \\S");
 
   @Test
   void puts_the_partnership_first_in_every_primary_key(TestStore db) throws SQLException {
@@ -72,6 +79,17 @@ class SchemaTest {
             "select concat(table_name, '.', column_name) from information_schema.columns where"
                 + " table_schema = database() and data_type in ('datetime', 'timestamp')"
                 + " and datetime_precision <> 6 and table_name <> 'flyway_schema_history'"));
+  }
+
+  @Test
+  void has_each_table_listed_once_in_the_manual(TestStore db) throws IOException, SQLException {
+    Set<String> tables = names(db, TABLES);
+    tables.remove("flyway_schema_history");
+    String page = Files.readString(Path.of("docs/database.md"));
+    String list = page.substring(page.indexOf("## The tables"));
+
+    assertThat(TABLE_ROW.matcher(list).results().map(row -> row.group(1)))
+        .containsExactlyInAnyOrderElementsOf(tables);
   }
 
   /** The first migration made a table, but was stopped before it was recorded. */
