@@ -36,8 +36,8 @@
     <argLine/>
     <!-- most test classes finish before the C2 JIT compiler pays off, and the build's own classes need no verifying -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.compiler>
-    <!-- The default code cache and metaspace are too small for a fork that runs hundreds of classes. Huge pages are Linux only, and compact headers need Java 25. -->
-    <test.memory>-XX:+UseSerialGC -Xms1536m -Xmx1536m -XX:NewRatio=1 -XX:ReservedCodeCacheSize=240m -XX:SweeperThreshold=100 -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseCompactObjectHeaders</test.memory>
+    <!-- The default code cache and metaspace are too small for a fork that runs hundreds of classes. Huge pages are Linux only, so other systems must ignore that option. -->
+    <test.memory>-XX:+UseSerialGC -Xms1536m -Xmx1536m -XX:NewRatio=1 -XX:ReservedCodeCacheSize=240m -XX:SweeperThreshold=100 -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
     <!-- where a module needs a temporary directory of its own -->
     <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <test.processes>2</test.processes>

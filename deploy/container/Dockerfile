@@ -58,7 +58,7 @@ USER 10001:10001
 VOLUME /var/lib/candour
 EXPOSE 8080
 # LibreOffice leaves orphaned processes, which Java would not reap as process 1.
-ENTRYPOINT ["tini", "--", "java", "-XX:MaxRAMPercentage=60", "-XX:+UseParallelGC", "-XX:+UseTransparentHugePages", "-XX:+UseCompactObjectHeaders", "-XX:MetaspaceSize=512m", "-XX:MaxInlineLevel=9", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=100", "-XX:SweeperThreshold=90", "-XX:+ExitOnOutOfMemoryError", "-XX:SharedArchiveFile=/opt/candour/classes.jsa", "-jar", "/opt/candour/dist/candour.jar"]
+ENTRYPOINT ["tini", "--", "java", "-XX:MaxRAMPercentage=60", "-XX:+UseParallelGC", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=512m", "-XX:MaxInlineLevel=9", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=100", "-XX:SweeperThreshold=90", "-XX:+ExitOnOutOfMemoryError", "-XX:SharedArchiveFile=/opt/candour/classes.jsa", "-jar", "/opt/candour/dist/candour.jar"]
 
 FROM service AS backup
 USER root
