@@ -11,14 +11,17 @@ import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
 import org.candour.deploy.launch.SharedService;
+import org.candour.deploy.released.Release;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the oldest and the newest client against the demo, which has today's kinds of entry. {@code
- * ReleasedDataIT} runs the client of each release against a strict service.
+ * Signs each release's client in to the demo, which has today's kinds of entry. {@code
+ * ReleasedDataIT} runs the same clients against a strict service, which has no demo sign-in.
  */
 @Tag("http")
 @DisplayName("An API client generated from the OpenAPI specification")
@@ -36,7 +39,7 @@ class GeneratedClientIT {
         new ClientPrograms(
             service,
             (partnership, person) ->
-                DemoSignInClient.of(HTTP, service)
+                DemoSignInClient.readingHeader(HTTP, service)
                     .token(new DemoSignInClient.Person(partnership, person)));
   }
 
@@ -46,6 +49,12 @@ class GeneratedClientIT {
 
     programs.takesToADecision(released);
     programs.readsAll(released);
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DECEMBER_18")
+  void as_later_released_signs_in_and_refers_and_reads_a_case(Release release) throws Exception {
+    programs.refersAndReads(GeneratedClient.released(release.apiVersion()));
   }
 
   @Test

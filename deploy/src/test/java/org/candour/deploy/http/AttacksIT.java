@@ -77,6 +77,25 @@ class AttacksIT extends AbstractHttpTestCase {
     }
   }
 
+  @Test
+  void a_form_from_another_origin_is_refused_even_with_its_token() {
+    RawHttpUser team = as("martin-ellery").waitingForRateLimits();
+    String form = "csrf=" + team.token();
+    for (String site : List.of("cross-site", "same-site")) {
+      assertPage(403, team.postBody("/sign-out", form, "Sec-Fetch-Site", site));
+      assertPage(
+          403,
+          team.postBody("/sign-out", "", "X-Candour-Form", team.token(), "Sec-Fetch-Site", site));
+      // A link in an email, and the return from the sign-in server, arrive in this way.
+      assertPage(200, team.get("/accessibility", "Sec-Fetch-Site", site));
+    }
+    String demoToken = "/sign-in/people/token";
+    form += "&person=martin-ellery";
+    team.postBody(demoToken, form, "Sec-Fetch-Site", "same-origin").expect(200);
+    team.postBody(demoToken, form, "Sec-Fetch-Site", "none").expect(200);
+    team.postBody(demoToken, form).expect(200);
+  }
+
   /** Several forms share one rate limit, which answers before the token is looked at. */
   private static RawHttpResponse sent(RawHttpUser caller, String path, String body) {
     return RawHttpUser.retryingIfRateLimited(() -> post(caller, path, body));

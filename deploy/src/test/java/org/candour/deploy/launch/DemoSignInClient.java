@@ -22,10 +22,25 @@ public record DemoSignInClient(HttpClient http, URI service, String page, String
 
   public static DemoSignInClient of(HttpClient http, URI service)
       throws IOException, InterruptedException {
-    HttpResponse<String> answer =
-        http.send(
-            HttpRequest.newBuilder(service.resolve("/sign-in")).build(), BodyHandlers.ofString());
+    HttpResponse<String> answer = signInPage(http, service);
     return new DemoSignInClient(http, service, answer.body(), cookie(answer, "candour-form"));
+  }
+
+  /**
+   * Takes the form's token from its header, as released programs do. {@link #of} reads the cookie,
+   * because it also signs in to release 1.2.0, which sent no such header.
+   */
+  public static DemoSignInClient readingHeader(HttpClient http, URI service)
+      throws IOException, InterruptedException {
+    HttpResponse<String> answer = signInPage(http, service);
+    String token = answer.headers().firstValue("X-Candour-Form").orElseThrow();
+    return new DemoSignInClient(http, service, answer.body(), token);
+  }
+
+  private static HttpResponse<String> signInPage(HttpClient http, URI service)
+      throws IOException, InterruptedException {
+    return http.send(
+        HttpRequest.newBuilder(service.resolve("/sign-in")).build(), BodyHandlers.ofString());
   }
 
   /** Returns an API client for one of a demo's users. */

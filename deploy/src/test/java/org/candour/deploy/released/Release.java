@@ -80,7 +80,7 @@ public enum Release {
     return Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-------"));
   }
 
-  String apiVersion() {
+  public String apiVersion() {
     return apiVersion;
   }
 

@@ -8,6 +8,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.candour.http.PublicUrl;
@@ -25,6 +26,10 @@ public final class CsrfCookie {
   /** The name of the hidden field that repeats the token. */
   public static final String FIELD = "csrf";
 
+  /** The header in which a program receives the token, and in which it may send it back. */
+  public static final String HEADER = "X-Candour-Form";
+
+  private static final Set<String> OTHER_ORIGINS = Set.of("cross-site", "same-site");
   private static final String FRESH = CsrfCookie.class.getName();
   private static final int BYTES = 24;
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -49,8 +54,15 @@ public final class CsrfCookie {
         FIELD, currentToken(request).orElseGet(() -> issueToken(request, setCookie)));
   }
 
-  /** Whether a submitted token matches the browser's CSRF cookie. */
+  /**
+   * Whether a submitted token matches the browser's CSRF cookie. No token is valid if the browser
+   * says that another origin sent the request, because that origin may have planted the cookie.
+   */
   public boolean isValid(HttpServletRequest request, String token) {
+    String sender = request.getHeader("Sec-Fetch-Site");
+    if (sender != null && OTHER_ORIGINS.contains(sender)) {
+      return false;
+    }
     return currentToken(request)
         .filter(
             own ->
