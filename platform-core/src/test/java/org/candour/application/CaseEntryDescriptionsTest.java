@@ -239,10 +239,10 @@ class CaseEntryDescriptionsTest {
         new AgencyEvent.AgenciesNamed("r1", Set.of("police", "council")),
         new ProgressEvent.StepDone(
             "r1", "returns", Optional.of("police"), Optional.of("nothing-held"), Map.of()),
-        new ProgressEvent.SittingPlanned(
+        new ProgressEvent.DecisionScheduled(
             "r1", "what-next", "panel", "m1", "i1", new OnDate(DAY), Map.of()),
-        new ProgressEvent.DayPlanned("r1", "what-next", new OnDate(DAY)),
-        new ProgressEvent.Extended("r1", "returns", "NS-H-03", DAY, REASON),
+        new ProgressEvent.StepDatePlanned("r1", "what-next", new OnDate(DAY)),
+        new ProgressEvent.DeadlineExtended("r1", "returns", "NS-H-03", DAY, REASON),
         new DecisionEvent.DisagreementRaised("r1", "what-next", REASON, sitting),
         new DecisionEvent.DisagreementEscalated("r1", "what-next", 1, REASON, sitting),
         new DecisionEvent.DisagreementSettled(
@@ -264,28 +264,33 @@ class CaseEntryDescriptionsTest {
         new AccessEvent.ConflictDeclared(MO, REASON),
         new AccessEvent.ConflictEnded(MO, REASON),
         new AccessEvent.DeclarationsMade(MO, Set.of()),
-        new AccessEvent.AccessAsked(MO, REASON),
-        new AccessEvent.AccessGiven(MO, DAY, REASON),
+        new AccessEvent.AccessRequested(MO, REASON),
+        new AccessEvent.AccessGranted(MO, DAY, REASON),
         new AccessEvent.AccessRefused(MO, REASON),
-        new AccessEvent.AccessEnded(new PersonId("ash"), REASON),
-        new DecisionEvent.Agreed(
+        new AccessEvent.AccessRevoked(new PersonId("ash"), REASON),
+        new DecisionEvent.MemberAgreed(
             "r1",
             "scrutiny",
-            DecisionEvent.Agreed.Act.ENDORSE,
+            DecisionEvent.MemberAgreed.Act.ENDORSE,
             "agree",
             Optional.empty(),
             Map.of()),
-        new DecisionEvent.Agreed(
-            "r1", "returns", DecisionEvent.Agreed.Act.EXTEND, "NS-H-03", Optional.of(DAY), REASON),
-        new CorrectionEvent.RecordAnswered(
-            12, CorrectionEvent.RecordAnswered.Answer.NOT_THERE, Map.of()),
-        new ProgressEvent.SittingCalledOff("r1", "what-next", "panel", "m1", "i1"),
-        new ReviewEvent.CaseSetAside(Optional.of("NS-2"), REASON),
-        new AccessEvent.TakesPart("police", MO, true),
-        new AccessEvent.TakesPartNoLonger("police", MO),
-        new CaseMigrationEvent.GoesByVersion(2, Set.of("r1")),
-        new AccessEvent.AnswerAgreed(
-            MO, AccessEvent.AnswerAgreed.Reply.GIVE, Optional.of(DAY), REASON),
+        new DecisionEvent.MemberAgreed(
+            "r1",
+            "returns",
+            DecisionEvent.MemberAgreed.Act.EXTEND,
+            "NS-H-03",
+            Optional.of(DAY),
+            REASON),
+        new CorrectionEvent.MeetingRecordAnswered(
+            12, CorrectionEvent.MeetingRecordAnswered.Answer.NOT_THERE, Map.of()),
+        new ProgressEvent.DecisionUnscheduled("r1", "what-next", "panel", "m1", "i1"),
+        new ReviewEvent.CaseVoided(Optional.of("NS-2"), REASON),
+        new AccessEvent.RepresentativeAdded("police", MO, true),
+        new AccessEvent.RepresentativeRemoved("police", MO),
+        new CaseMigrationEvent.CaseMigrated(2, Set.of("r1")),
+        new AccessEvent.AccessDecisionApproved(
+            MO, AccessEvent.AccessDecisionApproved.Reply.GIVE, Optional.of(DAY), REASON),
         new FileEvent.FileAttached(
             Optional.of("r1"),
             Optional.of("returns"),
@@ -390,7 +395,7 @@ class CaseEntryDescriptionsTest {
         new LearningEvent.SurveySent("r1", SurveyAudience.MANAGERS),
         new DisclosureEvent.MatchesConfirmed(List.of(1L), List.of(), Map.of()),
         new ReturnEvent.ReturnClosed("r1", "returns", "police", Map.of()),
-        new ReturnEvent.MoreTimeAsked(
+        new ReturnEvent.MoreTimeRequested(
             "r1", "returns", "police", LocalDate.of(2026, 4, 2), Map.of()),
         new ReturnEvent.ColleagueProposed("r1", "returns", "police", Map.of()),
         new ReturnEvent.ReturnProposalAnswered("r1", "returns", "police", 4, true, Map.of()),
@@ -410,7 +415,7 @@ class CaseEntryDescriptionsTest {
         new FurtherReferralEvent.PersonReferred("r1", "R-1", 1, Optional.empty(), Map.of()),
         new FurtherReferralEvent.FactsReferred("r1", "R-1", 0, Optional.of("subject"), Map.of()),
         new ReviewEvent.CasePassedOn(DAY, Map.of()),
-        new ReviewEvent.ReviewSetAside("review-1", Optional.empty(), REASON),
+        new ReviewEvent.ReviewEndedEarly("review-1", Optional.empty(), REASON),
         new DelayEvent.DelayStarted("r1", DelayKind.INQUEST, DAY, DAY, Map.of()),
         new DelayEvent.DelayReviewed("r1", DelayKind.INQUEST, DAY, DAY, Map.of()),
         new DelayEvent.DelayEnded("r1", DAY));

@@ -111,7 +111,7 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
     return at.execute(
         meeting,
         report(since),
-        new AttendanceCommand.AttendOtherwise(arrives("nurse", attendanceClass, mode)));
+        new AttendanceCommand.ChangeAttendance(arrives("nurse", attendanceClass, mode)));
   }
 
   public Optional<String> outcome(Casework casework, String person) {

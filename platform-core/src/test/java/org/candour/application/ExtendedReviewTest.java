@@ -36,7 +36,8 @@ class ExtendedReviewTest {
     done(
         asked.does(
             "ann",
-            new ProgressCommand.Extend("review-1", "returns", "NS-H-03", until, "A funeral."),
+            new ProgressCommand.ExtendDeadline(
+                "review-1", "returns", "NS-H-03", until, "A funeral."),
             CommandOptions.now()
                 .reportedAt(new AtInstant(TestStore.NOW))
                 .withVersionTag(asked.seen().tag())));

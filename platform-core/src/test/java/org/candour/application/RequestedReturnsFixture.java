@@ -49,7 +49,7 @@ public record RequestedReturnsFixture(TestStore db, Casework casework, String re
 
   public long extensions() {
     return seen().history().stream()
-        .filter(e -> e.event() instanceof ProgressEvent.Extended)
+        .filter(e -> e.event() instanceof ProgressEvent.DeadlineExtended)
         .count();
   }
 }

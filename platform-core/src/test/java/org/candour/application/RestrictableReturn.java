@@ -119,7 +119,7 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
             .execute(
                 at.user("manager"),
                 reference,
-                new AccessCommand.GiveAccess(
+                new AccessCommand.GrantAccess(
                     at.user(person).person(), LondonTime.dayOf(at.now()).plusDays(30)),
                 CommandOptions.now()));
   }

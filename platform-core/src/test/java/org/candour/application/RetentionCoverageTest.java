@@ -30,14 +30,14 @@ class RetentionCoverageTest {
   /** All of a case's journal is erased with the case. */
   private static final String OF_A_CASE =
       """
-      AccessAsked AccessEnded AccessGiven AccessRefused ActionAgreed ActionAnswered ActionChanged
-      ActionReported AgenciesAsked Agreed AnswerAgreed CasePassedOn CaseSetAside ChallengeAnswered
+      AccessRequested AccessRevoked AccessGranted AccessRefused ActionAgreed ActionAnswered ActionChanged
+      ActionReported AgenciesAsked MemberAgreed AccessDecisionApproved CasePassedOn CaseVoided ChallengeAnswered
       ConflictDeclared ConflictEnded DecisionMade DisagreementEscalated DisagreementRaised
-      DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
+      DisagreementSettled EndorsementGiven DeadlineExtended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
       ReferralAdded PersonReferred FactsReferred
-      SubjectRecorded ReviewSetAside DelayStarted DelayReviewed
-      ReturnClosed ReturnUploaded MoreTimeAsked ColleagueProposed ReturnProposalAnswered
+      SubjectRecorded ReviewEndedEarly DelayStarted DelayReviewed
+      ReturnClosed ReturnUploaded MoreTimeRequested ColleagueProposed ReturnProposalAnswered
       ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised
       AuditConcernUpdated
@@ -48,7 +48,7 @@ class RetentionCoverageTest {
       RecommendationAnswered MeasureSet ImpactCheckBooked ImpactChecked
       OwnDecisionRecorded WorksheetSaved WorksheetFiled ScrutinyReportDrafted
       ScrutinyReportSubmitted DiaryEntryAdded
-      RecordAnswered ReviewOpened ScrutinyNoted SittingPlanned StepDone""";
+      MeetingRecordAnswered ReviewOpened ScrutinyNoted DecisionScheduled StepDone""";
 
   /** These go with the record that they, or the entry they refer to, belong to. */
   private static final String OF_ANY_RECORD =
@@ -59,17 +59,17 @@ class RetentionCoverageTest {
 
   /** The policy sets no retention period for these. They are erased from the partnership's list. */
   private static final String WITHOUT_A_PERIOD =
-      "DaysAnswered DaysOpened DutyDone HistoryRemoved OrganisationRecorded PolicyReturned PolicyWithdrawn PrivacyNoticeSaved PublicReferralHandled";
+      "CalendarChangeDecided DaysReopened DutyDone HistoryRemoved OrganisationRecorded PolicyReturned PolicyWithdrawn PrivacyNoticeSaved PublicReferralHandled";
 
   /** Components that hold an id, a code, a hash or text from the framework. */
   private static final String IDS =
       """
       audit bodies business document referral standing
       addressedBy attended finding findings themes
-      action actions agencies agency answer appointment body callback caseId concept declarations
+      action actions agencies agency answer appointment body caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
       places populationHash promise questions reading recommendation reference release restore review reviews role
-      rule seat section sections server step subject supersededBy text to type""";
+      rule seat section sections server step subject supersededBy text to type webhook""";
 
   /**
    * Typed text that is hashed into the journal. Each form tells the user to name no one. An

@@ -18,8 +18,8 @@ import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
-import org.candour.domain.journal.AccessEvent.TakesPart;
-import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
+import org.candour.domain.journal.AccessEvent.RepresentativeAdded;
+import org.candour.domain.journal.AccessEvent.RepresentativeRemoved;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.tenancy.PersonId;
@@ -43,12 +43,12 @@ class AgencyRepresentativeAccessTest {
     return PeopleFixtures.appointment(person, agency, new WorksFor(agency));
   }
 
-  private static TakesPart contact(PersonId person, String agency) {
-    return new TakesPart(agency, person, true);
+  private static RepresentativeAdded contact(PersonId person, String agency) {
+    return new RepresentativeAdded(agency, person, true);
   }
 
-  private static TakesPart answers(PersonId person, String agency) {
-    return new TakesPart(agency, person, false);
+  private static RepresentativeAdded answers(PersonId person, String agency) {
+    return new RepresentativeAdded(agency, person, false);
   }
 
   private static List<String> accessReasons(CaseScenario story, PersonId person) {
@@ -130,9 +130,10 @@ class AgencyRepresentativeAccessTest {
     CaseScenario named = SET.by(PeopleFixtures.CLERK).does(answers(AIDE, "icb"));
     assertEquals(List.of("Representative of Northshire ICB"), accessReasons(named, AIDE));
     assertFalse(
-        hasAccess(named.by(PeopleFixtures.CLERK).does(new TakesPartNoLonger("icb", AIDE)), AIDE));
+        hasAccess(
+            named.by(PeopleFixtures.CLERK).does(new RepresentativeRemoved("icb", AIDE)), AIDE));
     assertMessages(
-        named.by(AIDE).isRefused(new TakesPartNoLonger("icb", AIDE)),
+        named.by(AIDE).isRefused(new RepresentativeRemoved("icb", AIDE)),
         "Representatives of Northshire ICB can only be changed by its contact for this"
             + " case or by the business unit.");
   }
@@ -143,7 +144,8 @@ class AgencyRepresentativeAccessTest {
         SET.by(PeopleFixtures.CLERK).isRefused(contact(AIDE, "icb")),
         "Only the business unit can set an agency’s contact.");
     assertMessages(
-        SET.by(PeopleFixtures.CLERK).isRefused(new TakesPartNoLonger("icb", PeopleFixtures.CLERK)),
+        SET.by(PeopleFixtures.CLERK)
+            .isRefused(new RepresentativeRemoved("icb", PeopleFixtures.CLERK)),
         "Only the business unit can set an agency’s contact.");
     CaseScenario next = SET.by(PeopleFixtures.MANAGER).does(contact(AIDE, "icb"));
     assertEquals(List.of("Contact for Northshire ICB"), accessReasons(next, AIDE));
@@ -189,7 +191,7 @@ class AgencyRepresentativeAccessTest {
     assertEquals(
         1, SET.by(PeopleFixtures.MANAGER).isRefused(contact(PeopleFixtures.CLERK, "icb")).size());
     assertEquals(
-        1, SET.by(PeopleFixtures.MANAGER).isRefused(new TakesPartNoLonger("icb", AIDE)).size());
+        1, SET.by(PeopleFixtures.MANAGER).isRefused(new RepresentativeRemoved("icb", AIDE)).size());
   }
 
   @Test

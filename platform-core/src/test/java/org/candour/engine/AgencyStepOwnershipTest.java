@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class AgencyStepOwnershipTest {
   private static final Owner INVOLVED = new Owner.EachInvolvedAgency("each involved agency");
   private static final JournalEvent PLANNED =
-      new ProgressEvent.DayPlanned("r1", "returns", new OnDate(day("Thu 5 Mar 2026")));
+      new ProgressEvent.StepDatePlanned("r1", "returns", new OnDate(day("Thu 5 Mar 2026")));
 
   @Test
   void can_be_given_a_date_only_by_an_agency_that_was_asked() {

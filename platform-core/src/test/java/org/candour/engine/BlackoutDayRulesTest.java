@@ -40,7 +40,7 @@ class BlackoutDayRulesTest {
               .step());
 
   private static JournalEvent planned(String day) {
-    return new ProgressEvent.DayPlanned("r1", "visit", on(day));
+    return new ProgressEvent.StepDatePlanned("r1", "visit", on(day));
   }
 
   @Test

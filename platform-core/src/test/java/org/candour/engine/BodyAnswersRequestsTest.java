@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.AccessEvent.AccessAsked;
-import org.candour.domain.journal.AccessEvent.AccessEnded;
-import org.candour.domain.journal.AccessEvent.AccessGiven;
-import org.candour.domain.journal.AccessEvent.AnswerAgreed;
+import org.candour.domain.journal.AccessEvent.AccessDecisionApproved;
+import org.candour.domain.journal.AccessEvent.AccessGranted;
+import org.candour.domain.journal.AccessEvent.AccessRequested;
+import org.candour.domain.journal.AccessEvent.AccessRevoked;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.engine.participants.AccessRecord;
@@ -24,9 +24,11 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A request that a body answers")
 class BodyAnswersRequestsTest {
   private static final LocalDate UNTIL = day("Mon 9 Mar 2026");
-  private static final AccessGiven GIVEN = new AccessGiven(PeopleFixtures.CLERK, UNTIL, Map.of());
-  private static final AnswerAgreed AGREED =
-      new AnswerAgreed(PeopleFixtures.CLERK, AnswerAgreed.Reply.GIVE, Optional.of(UNTIL), Map.of());
+  private static final AccessGranted GIVEN =
+      new AccessGranted(PeopleFixtures.CLERK, UNTIL, Map.of());
+  private static final AccessDecisionApproved AGREED =
+      new AccessDecisionApproved(
+          PeopleFixtures.CLERK, AccessDecisionApproved.Reply.GIVE, Optional.of(UNTIL), Map.of());
 
   private static final CaseScenario ASKED =
       CaseScenario.referredUnder(
@@ -40,7 +42,7 @@ class BodyAnswersRequestsTest {
           .asked()
           .by(PeopleFixtures.CLERK)
           .does(
-              new AccessAsked(
+              new AccessRequested(
                   PeopleFixtures.CLERK, Map.of(AccessRecord.REASON, new Value.Text("A sibling."))));
 
   @Test
@@ -59,7 +61,7 @@ class BodyAnswersRequestsTest {
     CaseScenario all =
         two.by(PeopleFixtures.NURSE).does(AGREED).by(PeopleFixtures.NURSE).does(GIVEN);
     assertEquals(UNTIL, Engine.access(all.caseFile()).given().get(PeopleFixtures.CLERK));
-    all.by(PeopleFixtures.DIRECTOR).isRefused(new AccessEnded(PeopleFixtures.CLERK, Map.of()));
+    all.by(PeopleFixtures.DIRECTOR).isRefused(new AccessRevoked(PeopleFixtures.CLERK, Map.of()));
   }
 
   @Test
@@ -70,8 +72,11 @@ class BodyAnswersRequestsTest {
             .does(AGREED)
             .by(PeopleFixtures.DIRECTOR)
             .does(
-                new AnswerAgreed(
-                    PeopleFixtures.CLERK, AnswerAgreed.Reply.REFUSE, Optional.empty(), Map.of()))
+                new AccessDecisionApproved(
+                    PeopleFixtures.CLERK,
+                    AccessDecisionApproved.Reply.REFUSE,
+                    Optional.empty(),
+                    Map.of()))
             .by(PeopleFixtures.INSPECTOR)
             .does(AGREED)
             .by(PeopleFixtures.NURSE)

@@ -13,10 +13,10 @@ import java.util.Set;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.AccessEvent.AccessAsked;
-import org.candour.domain.journal.AccessEvent.AccessEnded;
-import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.AccessGranted;
 import org.candour.domain.journal.AccessEvent.AccessRefused;
+import org.candour.domain.journal.AccessEvent.AccessRequested;
+import org.candour.domain.journal.AccessEvent.AccessRevoked;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
 import org.candour.domain.journal.AccessEvent.ConflictEnded;
 import org.candour.domain.journal.AgencyEvent;
@@ -70,7 +70,7 @@ class CaseAccessReasonsTest {
   }
 
   private static JournalEvent planned() {
-    return new ProgressEvent.SittingPlanned(
+    return new ProgressEvent.DecisionScheduled(
         "r1", "what-next", "panel", "m1", "i1", TestDates.at("Wed 11 Mar 2026 14:00"), Map.of());
   }
 
@@ -240,12 +240,12 @@ class CaseAccessReasonsTest {
     private final CaseScenario asked =
         REFERRED
             .by(PeopleFixtures.CLERK)
-            .does(new AccessAsked(PeopleFixtures.CLERK, because("A sibling.")));
+            .does(new AccessRequested(PeopleFixtures.CLERK, because("A sibling.")));
     private final CaseScenario given =
         asked.by(PeopleFixtures.MANAGER).does(given("Mon 9 Mar 2026"));
 
-    private static AccessGiven given(String until) {
-      return new AccessGiven(PeopleFixtures.CLERK, day(until), Map.of());
+    private static AccessGranted given(String until) {
+      return new AccessGranted(PeopleFixtures.CLERK, day(until), Map.of());
     }
 
     @Test
@@ -270,7 +270,7 @@ class CaseAccessReasonsTest {
           hasAccess(
               given
                   .by(PeopleFixtures.MANAGER)
-                  .does(new AccessEnded(PeopleFixtures.CLERK, Map.of())),
+                  .does(new AccessRevoked(PeopleFixtures.CLERK, Map.of())),
               PeopleFixtures.CLERK));
       CaseScenario refused =
           asked
@@ -285,12 +285,12 @@ class CaseAccessReasonsTest {
       assertMessages(
           REFERRED
               .by(PeopleFixtures.CLERK)
-              .isRefused(new AccessAsked(PeopleFixtures.CLERK, Map.of())),
+              .isRefused(new AccessRequested(PeopleFixtures.CLERK, Map.of())),
           "Enter why you need access.");
       assertMessages(
           REFERRED
               .by(PeopleFixtures.MANAGER)
-              .isRefused(new AccessAsked(PeopleFixtures.CLERK, because("A sibling."))),
+              .isRefused(new AccessRequested(PeopleFixtures.CLERK, because("A sibling."))),
           "You cannot request access for another person.");
     }
 
@@ -409,7 +409,8 @@ class CaseAccessReasonsTest {
 
     @Test
     void a_person_is_invited_to_one_item_and_only_once() {
-      AgendaEvent.Invited invited = new AgendaEvent.Invited("m1", "baby", PeopleFixtures.HEAD);
+      AgendaEvent.InvitedToItem invited =
+          new AgendaEvent.InvitedToItem("m1", "baby", PeopleFixtures.HEAD);
       MeetingScenario sessions =
           MeetingScenario.ofThePanel().by(PeopleFixtures.MANAGER).records(invited);
       assertEquals(List.of(PeopleFixtures.HEAD), sessions.item("baby").invited());

@@ -146,7 +146,7 @@ class CaseLevelDutiesTest {
           referred
               .by(PeopleFixtures.MANAGER)
               .does(
-                  new ProgressEvent.DayPlanned(
+                  new ProgressEvent.StepDatePlanned(
                       ReviewType.OF_CASE, "told", new OnDate(day("Tue 3 Mar 2026"))));
       assertEquals(
           Optional.of(new OnDate(day("Tue 3 Mar 2026"))),

@@ -377,7 +377,7 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
   }
 
   static JournalEvent extended(String step, String rule, String until) {
-    return new ProgressEvent.Extended(
+    return new ProgressEvent.DeadlineExtended(
         "r1", step, rule, TestDates.day(until), Map.of("reason", new Value.Text("A funeral.")));
   }
 

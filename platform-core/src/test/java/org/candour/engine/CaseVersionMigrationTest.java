@@ -15,9 +15,9 @@ import java.util.Set;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.CaseFile;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** From June, agencies have 8 days for their return instead of 10. */
 @DisplayName("Migrating an open case to another policy version")
 class CaseVersionMigrationTest {
-  private static final GoesByVersion SECOND = new GoesByVersion(2, Set.of("r1"));
+  private static final CaseMigrated SECOND = new CaseMigrated(2, Set.of("r1"));
 
   /**
    * Referred in May with returns requested in June, so that the returns have a deadline under
@@ -187,7 +187,7 @@ class CaseVersionMigrationTest {
 
   @Nested
   class Is_refused {
-    private List<String> refused(CaseScenario caseScenario, GoesByVersion event) {
+    private List<String> refused(CaseScenario caseScenario, CaseMigrated event) {
       return CaseScenario.messages(caseScenario.by(PeopleFixtures.MANAGER).isRefused(event));
     }
 
@@ -197,10 +197,10 @@ class CaseVersionMigrationTest {
       assertEquals(List.of("Version 2 is not in force today."), refused(may, SECOND));
       assertEquals(
           List.of("This partnership has not published version 7."),
-          refused(story, new GoesByVersion(7, Set.of("r1"))));
+          refused(story, new CaseMigrated(7, Set.of("r1"))));
       assertEquals(
           List.of("Version 1 is not in force today."),
-          refused(moved, new GoesByVersion(1, Set.of("r1"))));
+          refused(moved, new CaseMigrated(1, Set.of("r1"))));
     }
 
     @Test
@@ -222,7 +222,7 @@ class CaseVersionMigrationTest {
     void for_only_some_of_its_reviews() {
       assertEquals(
           List.of("All open reviews in the case must move to the new version together."),
-          refused(story, new GoesByVersion(2, Set.of())));
+          refused(story, new CaseMigrated(2, Set.of())));
     }
 
     @Test
@@ -266,7 +266,7 @@ class CaseVersionMigrationTest {
               .returned()
               .by(PeopleFixtures.MANAGER)
               .does(
-                  new SittingPlanned(
+                  new DecisionScheduled(
                       "r1",
                       "what-next",
                       "panel",

@@ -13,9 +13,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.CalendarEvent.DaysAnswered;
+import org.candour.domain.journal.CalendarEvent.CalendarChangeDecided;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
-import org.candour.domain.journal.CalendarEvent.DaysOpened;
+import org.candour.domain.journal.CalendarEvent.DaysReopened;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.calendar.Closure;
@@ -138,34 +138,36 @@ class ClosedDaysTest {
 
     @Test
     void counts_once_they_agree() {
-      PeopleJournalScenario agreed = asked.by(BEN).does(new DaysAnswered(sequence, true, Map.of()));
+      PeopleJournalScenario agreed =
+          asked.by(BEN).does(new CalendarChangeDecided(sequence, true, Map.of()));
       assertEquals(State.CLOSED, last(agreed).state());
       assertEquals(
           List.of("This change is not awaiting approval."),
-          agreed.refused(new DaysAnswered(sequence, true, Map.of())));
+          agreed.refused(new CalendarChangeDecided(sequence, true, Map.of())));
     }
 
     @Test
     void is_approved_only_by_another_member_of_the_business_unit() {
       assertEquals(
           List.of("You cannot approve your own change."),
-          asked.by(ANN).refused(new DaysAnswered(sequence, true, Map.of())));
+          asked.by(ANN).refused(new CalendarChangeDecided(sequence, true, Map.of())));
       assertEquals(
           Reason.Kind.AUTHORITY,
-          asked.by(CAT).reasons(new DaysAnswered(sequence, true, Map.of())).get(0).kind());
+          asked.by(CAT).reasons(new CalendarChangeDecided(sequence, true, Map.of())).get(0).kind());
     }
 
     @Test
     void never_applies_if_rejected_or_abandoned() {
       assertEquals(
           List.of("Enter a reason for rejecting the change."),
-          asked.by(BEN).refused(new DaysAnswered(sequence, false, Map.of())));
-      PeopleJournalScenario no = asked.by(BEN).does(new DaysAnswered(sequence, false, WHY));
+          asked.by(BEN).refused(new CalendarChangeDecided(sequence, false, Map.of())));
+      PeopleJournalScenario no =
+          asked.by(BEN).does(new CalendarChangeDecided(sequence, false, WHY));
       assertEquals(State.OPEN, last(no).state());
       no.by(ANN).does(closed("Fri 9 Jan 2026"));
       assertEquals(
           State.OPEN,
-          last(asked.by(ANN).does(new DaysAnswered(sequence, false, Map.of()))).state());
+          last(asked.by(ANN).does(new CalendarChangeDecided(sequence, false, Map.of()))).state());
     }
   }
 
@@ -176,11 +178,11 @@ class ClosedDaysTest {
 
     @Test
     void is_open_again_and_can_be_closed_again() {
-      PeopleJournalScenario open = closed.does(new DaysOpened(sequence, false, WHY));
+      PeopleJournalScenario open = closed.does(new DaysReopened(sequence, false, WHY));
       assertEquals(State.OPEN, last(open).state());
       assertEquals(
           List.of("These are already working days again."),
-          open.refused(new DaysOpened(sequence, false, WHY)));
+          open.refused(new DaysReopened(sequence, false, WHY)));
       assertEquals(State.CLOSED, last(open.does(closed("Fri 30 Jan 2026"))).state());
     }
 
@@ -188,28 +190,30 @@ class ClosedDaysTest {
     void needs_a_reason() {
       assertEquals(
           List.of("Enter why these should be working days again."),
-          closed.refused(new DaysOpened(sequence, false, Map.of())));
+          closed.refused(new DaysReopened(sequence, false, Map.of())));
       assertEquals(
           List.of("That closure could not be found."),
-          closed.refused(new DaysOpened(1, false, WHY)));
+          closed.refused(new DaysReopened(1, false, WHY)));
     }
 
     @Test
     void needs_a_second_person_if_something_would_no_longer_be_overdue() {
-      PeopleJournalScenario asked = closed.does(new DaysOpened(sequence, true, WHY));
+      PeopleJournalScenario asked = closed.does(new DaysReopened(sequence, true, WHY));
       assertEquals(State.TO_OPEN, last(asked).state());
       assertTrue(last(asked).counts(), "until somebody has agreed");
       long asks = asked.last().sequence();
       assertEquals(
-          State.OPEN, last(asked.by(BEN).does(new DaysAnswered(asks, true, Map.of()))).state());
+          State.OPEN,
+          last(asked.by(BEN).does(new CalendarChangeDecided(asks, true, Map.of()))).state());
       assertEquals(
-          State.CLOSED, last(asked.by(BEN).does(new DaysAnswered(asks, false, WHY))).state());
+          State.CLOSED,
+          last(asked.by(BEN).does(new CalendarChangeDecided(asks, false, WHY))).state());
     }
 
     @Test
     void needs_a_second_person_once_it_has_passed() {
       PeopleJournalScenario asked =
-          closed.on("Mon 2 Feb 2026 9:00").does(new DaysOpened(sequence, false, WHY));
+          closed.on("Mon 2 Feb 2026 9:00").does(new DaysReopened(sequence, false, WHY));
       assertEquals(State.TO_OPEN, last(asked).state());
     }
   }

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.AccessEvent.AccessAsked;
-import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.AccessGranted;
+import org.candour.domain.journal.AccessEvent.AccessRequested;
 import org.candour.domain.journal.AccessEvent.DeclarationsMade;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.EntryFlag;
@@ -57,9 +57,9 @@ class DeclarationBeforePapersTest {
       granted =
           granted
               .by(person)
-              .does(new AccessAsked(person, Map.of("reason", new Value.Text("An audit."))))
+              .does(new AccessRequested(person, Map.of("reason", new Value.Text("An audit."))))
               .by(PeopleFixtures.MANAGER)
-              .does(new AccessGiven(person, TestDates.day("Tue 30 Jun 2026"), Map.of()));
+              .does(new AccessGranted(person, TestDates.day("Tue 30 Jun 2026"), Map.of()));
     }
     return granted;
   }

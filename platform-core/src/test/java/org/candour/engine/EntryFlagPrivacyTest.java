@@ -93,7 +93,7 @@ class EntryFlagPrivacyTest {
             .because("Mrs Finch is ill.")
             .by(PeopleFixtures.MANAGER)
             .does(
-                new ProgressEvent.SittingPlanned(
+                new ProgressEvent.DecisionScheduled(
                     "r1", "what-next", "panel", "m1", "i1", on("Tue 24 Mar 2026"), Map.of()));
 
     assertEquals(2, story.flagged(EntryFlag.Kind.OVERRIDDEN).size());

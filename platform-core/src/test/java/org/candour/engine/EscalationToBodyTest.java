@@ -107,7 +107,7 @@ class EscalationToBodyTest {
   }
 
   private static JournalEvent planned(String body) {
-    return new ProgressEvent.SittingPlanned(
+    return new ProgressEvent.DecisionScheduled(
         "r1", "what-next", body, "m1", "i1", on("Mon 16 Mar 2026"), Map.of());
   }
 
@@ -145,7 +145,7 @@ class EscalationToBodyTest {
 
     @Test
     void by_no_agreement_of_its_members_before_a_challenge_is_answered() {
-      JournalEvent agreed = DecisionEvent.Agreed.to(settles("review", Optional.empty()));
+      JournalEvent agreed = DecisionEvent.MemberAgreed.to(settles("review", Optional.empty()));
       CaseScenario challenged = up.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.challenge());
 
       assertMessages(

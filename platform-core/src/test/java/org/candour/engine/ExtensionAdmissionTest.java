@@ -156,7 +156,7 @@ class ExtensionAdmissionTest {
           asked
               .by(PeopleFixtures.DIRECTOR)
               .isRefused(
-                  new ProgressEvent.Extended(
+                  new ProgressEvent.DeadlineExtended(
                       "r1", "returns", "NS-H-03", day("Fri 20 Mar 2026"), Map.of())),
           "Enter a reason for the new date.");
     }

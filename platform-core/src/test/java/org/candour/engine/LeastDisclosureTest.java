@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.AccessEvent.AccessAsked;
-import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.AccessGranted;
+import org.candour.domain.journal.AccessEvent.AccessRequested;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
-import org.candour.domain.journal.AccessEvent.TakesPart;
+import org.candour.domain.journal.AccessEvent.RepresentativeAdded;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
@@ -66,7 +66,9 @@ class LeastDisclosureTest {
     return CaseScenario.referredUnder(framework)
         .asked()
         .by(MANAGER)
-        .does(new TakesPart("icb", CLERK, true), new TakesPart("police", OFFICER, true))
+        .does(
+            new RepresentativeAdded("icb", CLERK, true),
+            new RepresentativeAdded("police", OFFICER, true))
         .by(DIRECTOR)
         .does(CaseScenario.returns("council"))
         .by(OFFICER)
@@ -272,9 +274,9 @@ class LeastDisclosureTest {
     CaseScenario granted =
         returned
             .by(PeopleFixtures.COMMISSIONER)
-            .does(new AccessAsked(PeopleFixtures.COMMISSIONER, text("reason", "A-COMPLAINT")))
+            .does(new AccessRequested(PeopleFixtures.COMMISSIONER, text("reason", "A-COMPLAINT")))
             .by(MANAGER)
-            .does(new AccessGiven(PeopleFixtures.COMMISSIONER, day("Tue 31 Mar 2026"), Map.of()));
+            .does(new AccessGranted(PeopleFixtures.COMMISSIONER, day("Tue 31 Mar 2026"), Map.of()));
     assertThat(journal(granted, PeopleFixtures.COMMISSIONER))
         .contains("HEALTH-RETURN", "A-COMPLAINT");
     assertThat(journal(granted, MANAGER)).contains("A-COMPLAINT");

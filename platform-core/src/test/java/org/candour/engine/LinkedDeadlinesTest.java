@@ -150,7 +150,7 @@ class LinkedDeadlinesTest {
       CaseScenario planned =
           story
               .by(PeopleFixtures.DIRECTOR)
-              .does(new ProgressEvent.DayPlanned("r1", "publish", on("Tue 14 Apr 2026")));
+              .does(new ProgressEvent.StepDatePlanned("r1", "publish", on("Tue 14 Apr 2026")));
       StepDeadline due = planned.due("copy", "NS-H-30");
       assertEquals(Optional.of(day("Wed 1 Apr 2026")), due.day());
       assertEquals(StepDeadline.State.OPEN, due.state());

@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered.Answer;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
@@ -31,7 +31,7 @@ class MeetingRecordConfirmationTest {
   private final long sequence = byANurse.last().sequence();
 
   private JournalEvent says(Answer answer) {
-    return new RecordAnswered(sequence, answer, Map.of());
+    return new MeetingRecordAnswered(sequence, answer, Map.of());
   }
 
   private boolean asked(CaseScenario story) {

@@ -19,8 +19,8 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent;
-import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
-import org.candour.domain.journal.MeetingEvent.MeetingLinked;
+import org.candour.domain.journal.MeetingEvent.MeetingDetailsSet;
+import org.candour.domain.journal.MeetingEvent.MeetingInvitationAnswered;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.AttendanceFigures;
 import org.candour.engine.meetings.BodyFile;
@@ -34,7 +34,7 @@ class MeetingRsvpTest {
   private final MeetingScenario ahead = MeetingScenario.booked("panel");
 
   private static JournalEvent rsvp(PersonId person, boolean comes, PersonId... deputy) {
-    return new MeetingAnswered("m1", person, comes, List.of(deputy).stream().findFirst());
+    return new MeetingInvitationAnswered("m1", person, comes, List.of(deputy).stream().findFirst());
   }
 
   private static List<Invitee> expected(MeetingScenario sessions) {
@@ -95,7 +95,7 @@ class MeetingRsvpTest {
     MeetingScenario moved =
         meetingScenario
             .by(PeopleFixtures.MANAGER)
-            .records(new MeetingEvent.MeetingMoved("m1", at("Thu 12 Mar 2026 14:00")));
+            .records(new MeetingEvent.MeetingRescheduled("m1", at("Thu 12 Mar 2026 14:00")));
     assertEquals(3, awaitingReply(moved).size());
     MeetingScenario over = moved.on("Fri 13 Mar 2026 9:00");
     assertMessages(
@@ -120,7 +120,7 @@ class MeetingRsvpTest {
   }
 
   private static JournalEvent link(Value link) {
-    return new MeetingLinked("m1", Map.of(MeetingLinked.LINK, link));
+    return new MeetingDetailsSet("m1", Map.of(MeetingDetailsSet.LINK, link));
   }
 
   @Test
@@ -139,7 +139,7 @@ class MeetingRsvpTest {
             .records(called("m2", "Thu 12 Mar 2026 14:00"))
             .by(PeopleFixtures.MANAGER)
             .records(
-                new MeetingEvent.MeetingCalledOff(
+                new MeetingEvent.MeetingCancelled(
                     "m2", Map.of("reason", new Value.Text("Nobody can come."))))
             .on("Mon 16 Mar 2026 9:00");
     assertEquals(

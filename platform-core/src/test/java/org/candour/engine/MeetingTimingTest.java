@@ -31,11 +31,11 @@ class MeetingTimingTest {
   private final MeetingScenario ahead = MeetingScenario.booked("panel");
 
   private static JournalEvent moved(String starts) {
-    return new MeetingEvent.MeetingMoved("m1", at(starts));
+    return new MeetingEvent.MeetingRescheduled("m1", at(starts));
   }
 
   private static JournalEvent cancelled(String reason) {
-    return new MeetingEvent.MeetingCalledOff("m1", Map.of("reason", new Value.Text(reason)));
+    return new MeetingEvent.MeetingCancelled("m1", Map.of("reason", new Value.Text(reason)));
   }
 
   private static List<LocalDate> meetings(MeetingScenario sessions, String today) {

@@ -11,12 +11,12 @@ import java.util.Optional;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A body's agreement without a meeting")
 class MemberAgreementTest {
   private static final JournalEvent MORE = extended("commission", "NS-H-10", "Fri 27 Mar 2026");
-  private static final JournalEvent AGREED = Agreed.to((Extended) MORE);
+  private static final JournalEvent AGREED = MemberAgreed.to((DeadlineExtended) MORE);
 
   private final CaseScenario decided = CaseScenario.referred().decided("review");
 
@@ -58,7 +58,8 @@ class MemberAgreementTest {
 
   @Test
   void counts_the_latest_response_of_each_member() {
-    JournalEvent later = Agreed.to((Extended) extended("commission", "NS-H-10", "Tue 31 Mar 2026"));
+    JournalEvent later =
+        MemberAgreed.to((DeadlineExtended) extended("commission", "NS-H-10", "Tue 31 Mar 2026"));
     CaseScenario two =
         decided.by(PeopleFixtures.DIRECTOR).does(AGREED).by(PeopleFixtures.INSPECTOR).does(AGREED);
     CaseScenario changed =

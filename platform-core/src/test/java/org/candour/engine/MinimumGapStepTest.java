@@ -49,7 +49,7 @@ class MinimumGapStepTest {
   }
 
   private static JournalEvent planned(String day) {
-    return new ProgressEvent.DayPlanned("r1", "publish", on(day));
+    return new ProgressEvent.StepDatePlanned("r1", "publish", on(day));
   }
 
   @Nested
@@ -188,7 +188,7 @@ class MinimumGapStepTest {
     }
 
     private JournalEvent meets(String meeting, String day) {
-      return new ProgressEvent.SittingPlanned(
+      return new ProgressEvent.DecisionScheduled(
           "r1", "what-next", "panel", meeting, "i1", on(day), Map.of());
     }
 

@@ -168,7 +168,7 @@ class NoRemainingWorkTest {
           reported
               .by(PeopleFixtures.MANAGER)
               .does(
-                  new ReviewEvent.CaseSetAside(
+                  new ReviewEvent.CaseVoided(
                       Optional.empty(), Map.of("reason", new Value.Text("Sent twice."))));
       assertEquals(List.of(), closed.assessment().workList());
     }

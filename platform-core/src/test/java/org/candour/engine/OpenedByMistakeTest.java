@@ -18,7 +18,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.journal.ReviewEvent.CaseSetAside;
+import org.candour.domain.journal.ReviewEvent.CaseVoided;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseClosure;
@@ -38,8 +38,8 @@ class OpenedByMistakeTest {
   private final CaseScenario closed =
       story.by(PeopleFixtures.MANAGER).does(mistake(Optional.of("NS-7")));
 
-  private static CaseSetAside mistake(Optional<String> instead) {
-    return new CaseSetAside(instead, Map.of("reason", new Value.Text("Sent twice.")));
+  private static CaseVoided mistake(Optional<String> instead) {
+    return new CaseVoided(instead, Map.of("reason", new Value.Text("Sent twice.")));
   }
 
   private static boolean isDrawnFrom(CaseScenario story) {
@@ -90,7 +90,7 @@ class OpenedByMistakeTest {
           story
               .by(PeopleFixtures.MANAGER)
               .isRefusedToReport(
-                  on("Mon 2 Mar 2026"), new CaseSetAside(Optional.of("NS-1"), Map.of())),
+                  on("Mon 2 Mar 2026"), new CaseVoided(Optional.of("NS-1"), Map.of())),
           "Closing a case that was opened by mistake cannot be backdated.",
           "Enter how the case was opened by mistake.",
           "That is the reference of this case.");
@@ -143,7 +143,7 @@ class OpenedByMistakeTest {
     void corrections_and_access_requests() {
       closed.by(PeopleFixtures.MANAGER).does(CaseScenario.corrects(2, "abuse", CaseScenario.no()));
       JournalEvent asks =
-          new AccessEvent.AccessAsked(
+          new AccessEvent.AccessRequested(
               PeopleFixtures.NURSE, Map.of("reason", new Value.Text("I referred the child too.")));
       assertEquals(
           1, Engine.access(closed.by(PeopleFixtures.NURSE).does(asks).caseFile()).waiting().size());

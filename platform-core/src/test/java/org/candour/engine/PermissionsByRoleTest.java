@@ -85,7 +85,7 @@ class PermissionsByRoleTest {
       CaseScenario begun =
           CaseScenario.referred(CaseScenario.of(handedOver, "Mon 2 Mar 2026 9:00"), false);
       JournalEvent given =
-          new AccessEvent.AccessGiven(
+          new AccessEvent.AccessGranted(
               PeopleFixtures.CLERK, TestDates.day("Fri 3 Apr 2026"), Map.of());
       assertEquals(
           List.of(),

@@ -29,7 +29,7 @@ class PlanTest {
   }
 
   private static JournalEvent planned(String step, String body, String day) {
-    return new ProgressEvent.SittingPlanned("r1", step, body, "m1", "i1", on(day), Map.of());
+    return new ProgressEvent.DecisionScheduled("r1", step, body, "m1", "i1", on(day), Map.of());
   }
 
   @Test

@@ -16,7 +16,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.PolicyEvent.PolicyApproved;
 import org.candour.domain.journal.PolicyEvent.PolicyReturned;
-import org.candour.domain.journal.PolicyEvent.PolicySent;
+import org.candour.domain.journal.PolicyEvent.PolicySubmitted;
 import org.candour.domain.journal.PolicyEvent.PolicyWithdrawn;
 import org.candour.engine.people.ProposedVersion;
 import org.junit.jupiter.api.DisplayName;
@@ -29,8 +29,8 @@ class PolicyApprovedTest {
   /** Ann and Ben are the business unit. */
   private final PeopleJournalScenario two = begun().does(post("m2", BEN, "council", "manager"));
 
-  private static PolicySent sent(LocalDate from) {
-    return new PolicySent(2, from, "00ff", Set.of(ANN));
+  private static PolicySubmitted sent(LocalDate from) {
+    return new PolicySubmitted(2, from, "00ff", Set.of(ANN));
   }
 
   @Test

@@ -20,7 +20,7 @@ class OptimisticLockingTest {
 
   /** The business unit reports an extension granted by the chair of the panel. */
   private static CaseCommand until(int day) {
-    return new ProgressCommand.Extend(
+    return new ProgressCommand.ExtendDeadline(
         "review-1", "returns", "NS-H-03", LocalDate.of(2026, 2, day), "A funeral.");
   }
 

@@ -351,7 +351,7 @@ public final class CasePageFixture {
                 next,
                 framework.agencies().keySet().iterator().next(),
                 answers(framework.pathway(next).orElseThrow().referral().questions(), 0, true)))
-        .with(new ReviewEvent.ReviewSetAside("review-1", Optional.of("review-2"), Map.of()));
+        .with(new ReviewEvent.ReviewEndedEarly("review-1", Optional.of("review-2"), Map.of()));
   }
 
   /** Ticks a step off without a date, as when a review is added while under way. */

@@ -27,8 +27,8 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
-import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.pathway.Referrer;
@@ -90,9 +90,9 @@ public final class CaseCommandParser {
           Map.entry("erase", (json, framework) -> ErasureCommandParser.read(json)));
 
   private static final Map<String, Note> NOTES = WireCodes.all(Note.class);
-  private static final Map<String, Agreed.Act> ACTS = WireCodes.all(Agreed.Act.class);
-  private static final Map<String, RecordAnswered.Answer> RECORD_ANSWERS =
-      WireCodes.all(RecordAnswered.Answer.class);
+  private static final Map<String, MemberAgreed.Act> ACTS = WireCodes.all(MemberAgreed.Act.class);
+  private static final Map<String, MeetingRecordAnswered.Answer> RECORD_ANSWERS =
+      WireCodes.all(MeetingRecordAnswered.Answer.class);
 
   private CaseCommandParser() {}
 
@@ -228,7 +228,8 @@ public final class CaseCommandParser {
 
   private static CaseCommand planDay(JsonRequest json, Framework framework) {
     String step = json.text("step");
-    return new ProgressCommand.PlanDay(reviewOrCase(json, framework, step), step, json.when("on"));
+    return new ProgressCommand.PlanStepDate(
+        reviewOrCase(json, framework, step), step, json.when("on"));
   }
 
   private static CaseCommand decide(JsonRequest json, Framework framework) {
@@ -243,7 +244,7 @@ public final class CaseCommandParser {
 
   private static CaseCommand extend(JsonRequest json, Framework framework) {
     String step = json.text("step");
-    return new ProgressCommand.Extend(
+    return new ProgressCommand.ExtendDeadline(
         reviewOrCase(json, framework, step),
         step,
         json.text("rule"),
@@ -286,10 +287,10 @@ public final class CaseCommandParser {
 
   private static CaseCommand agree(JsonRequest json, Framework framework) {
     String step = json.text("step");
-    return new DecisionCommand.Agree(
+    return new DecisionCommand.AgreeAsMember(
         reviewOrCase(json, framework, step),
         step,
-        json.oneOf("act", ACTS, Agreed.Act.ENDORSE),
+        json.oneOf("act", ACTS, MemberAgreed.Act.ENDORSE),
         json.text("to"),
         json.optionalDay("until"),
         json.optionalNarrative("reason"),
@@ -297,9 +298,9 @@ public final class CaseCommandParser {
   }
 
   private static CaseCommand answerRecord(JsonRequest json, Framework framework) {
-    return new CorrectionCommand.AnswerRecord(
+    return new CorrectionCommand.AnswerMeetingRecord(
         json.sequenceNumber("place"),
-        json.oneOf("answer", RECORD_ANSWERS, RecordAnswered.Answer.RIGHT),
+        json.oneOf("answer", RECORD_ANSWERS, MeetingRecordAnswered.Answer.RIGHT),
         json.optionalNarrative("text"));
   }
 
@@ -331,7 +332,7 @@ public final class CaseCommandParser {
   }
 
   private static CaseCommand setAside(JsonRequest json, Framework framework) {
-    return new ReviewCommand.SetAside(json.optionalText("instead"), json.narrative("reason"));
+    return new ReviewCommand.VoidCase(json.optionalText("instead"), json.narrative("reason"));
   }
 
   private static CaseCommand correct(JsonRequest json, Framework framework) {

@@ -52,7 +52,7 @@ public class DutiesResource extends AbstractResource {
       return RESPONSES.toResponse(dutyService.erase(user, duty, erases, options));
     }
     return RESPONSES.toResponse(
-        command instanceof DutyCommand.TakeBackDuty takesBack
+        command instanceof DutyCommand.WithdrawDutyCompletion takesBack
             ? dutyService.withdraw(user, takesBack, options)
             : dutyService.recordDone(user, (DutyCommand.Completion) command, options));
   }

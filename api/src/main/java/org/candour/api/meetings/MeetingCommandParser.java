@@ -56,7 +56,8 @@ public final class MeetingCommandParser {
                   DutyCommand.Completion.of(
                       duty, json.optionalNarrative("note"), json.optionalDay("covers")),
           "take-back-duty",
-              (json, duty) -> new DutyCommand.TakeBackDuty(duty, json.sequenceNumber("place")),
+              (json, duty) ->
+                  new DutyCommand.WithdrawDutyCompletion(duty, json.sequenceNumber("place")),
           "erase", (json, duty) -> ErasureCommandParser.read(json));
 
   private MeetingCommandParser() {}
@@ -87,15 +88,15 @@ public final class MeetingCommandParser {
   }
 
   private static MeetingCommand move(JsonRequest json, Framework framework) {
-    return new ScheduleCommand.MoveMeeting(json.when("startsAt"));
+    return new ScheduleCommand.RescheduleMeeting(json.when("startsAt"));
   }
 
   private static MeetingCommand callOff(JsonRequest json, Framework framework) {
-    return new ScheduleCommand.CallOffMeeting(json.narrative("reason"));
+    return new ScheduleCommand.CancelMeeting(json.narrative("reason"));
   }
 
   private static MeetingCommand link(JsonRequest json, Framework framework) {
-    return new ScheduleCommand.LinkMeeting(json.optionalNarrative("link").orElse(""));
+    return new ScheduleCommand.SetMeetingLink(json.optionalNarrative("link").orElse(""));
   }
 
   private static MeetingCommand details(JsonRequest json, Framework framework) {
@@ -131,7 +132,7 @@ public final class MeetingCommandParser {
   }
 
   private static MeetingCommand invite(JsonRequest json, Framework framework) {
-    return new AgendaCommand.Invite(json.text("item"), json.person("person"));
+    return new AgendaCommand.InviteToItem(json.text("item"), json.person("person"));
   }
 
   private static MeetingCommand endInvitation(JsonRequest json, Framework framework) {

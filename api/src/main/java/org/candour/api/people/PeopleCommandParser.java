@@ -35,7 +35,7 @@ public final class PeopleCommandParser {
           Map.entry(
               "invite-again",
               (json, framework, handsOver) ->
-                  new InvitationCommand.InviteAgain(json.person("person"), handsOver)),
+                  new InvitationCommand.ResendInvitation(json.person("person"), handsOver)),
           Map.entry(
               "withdraw-invitation",
               (json, framework, handsOver) ->
@@ -108,7 +108,7 @@ public final class PeopleCommandParser {
     Optional<PersonId> by = json.optionalPerson("coveredBy");
     Optional<LocalDate> from = by.isEmpty() ? json.optionalDay("from") : day(json, "from");
     Optional<LocalDate> until = by.isEmpty() ? json.optionalDay("until") : day(json, "until");
-    return new PersonCommand.SayHowToReach(
+    return new PersonCommand.SetContactDetails(
         json.person("person"),
         json.optionalText("telephone"),
         by.map(person -> new CoverPeriod(person, from.orElseThrow(), until.orElseThrow())));

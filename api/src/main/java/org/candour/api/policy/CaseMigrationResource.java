@@ -88,8 +88,8 @@ public class CaseMigrationResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.TRIAL)
   public Response startMigration(JsonRequest json) {
-    CaseMigrationCommand.MoveCases command =
-        new CaseMigrationCommand.MoveCases(versionNumber(), List.copyOf(json.texts("cases")));
+    CaseMigrationCommand.MigrateCases command =
+        new CaseMigrationCommand.MigrateCases(versionNumber(), List.copyOf(json.texts("cases")));
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(

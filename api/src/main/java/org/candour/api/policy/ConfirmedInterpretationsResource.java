@@ -25,7 +25,7 @@ public class ConfirmedInterpretationsResource extends AbstractResource {
     return PolicyVersionResponse.execute(
         versionService,
         user(),
-        new PolicyVersionCommand.ConfirmReading(rule),
+        new PolicyVersionCommand.ConfirmInterpretation(rule),
         commandOptions().idempotencyKeyOnly());
   }
 }

@@ -27,11 +27,11 @@ record DraftCommandParser(
             "undo",
             this::undo,
             "set-aside",
-            rest -> new PolicyDraftCommand.SetDraftAside(id()),
+            rest -> new PolicyDraftCommand.ShelveDraft(id()),
             "throw-away",
             this::throwAway,
             "take-up",
-            rest -> new PolicyDraftCommand.TakeUpDraft(id()),
+            rest -> new PolicyDraftCommand.ResumeDraft(id()),
             "update",
             this::update,
             "answer",
@@ -51,7 +51,7 @@ record DraftCommandParser(
 
   private PolicyDraftCommand throwAway(JsonRequest json) {
     int revision = json.optionalSequenceNumber("revision").map(Math::toIntExact).orElse(0);
-    return new PolicyDraftCommand.ThrowAwayDrafts(Map.of(id(), revision));
+    return new PolicyDraftCommand.DeleteDrafts(Map.of(id(), revision));
   }
 
   private PolicyDraftCommand update(JsonRequest json) {

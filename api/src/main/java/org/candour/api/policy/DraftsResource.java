@@ -180,7 +180,7 @@ public class DraftsResource extends AbstractResource {
     return PolicyVersionResponse.execute(
         versionService,
         user(),
-        new PolicyVersionCommand.SendDraft(draft, revision, from, summary),
+        new PolicyVersionCommand.SubmitDraft(draft, revision, from, summary),
         commandOptions().idempotencyKeyOnly());
   }
 

@@ -30,20 +30,20 @@ class CaseCommandParserTest {
   void takes_a_day_or_a_time() throws IOException {
     JsonRequest day = form("{'do': 'plan-day', 'review': 'r1', 'step': 'p', 'on': '2026-04-14'}");
     assertEquals(
-        new ProgressCommand.PlanDay("r1", "p", new OnDate(LocalDate.parse("2026-04-14"))),
+        new ProgressCommand.PlanStepDate("r1", "p", new OnDate(LocalDate.parse("2026-04-14"))),
         CaseCommandParser.read(day, any));
     JsonRequest time =
         form("{'do': 'plan-day', 'review': 'r1', 'step': 'p', 'on': '2026-04-14T09:00:00Z'}");
     assertEquals(
-        new ProgressCommand.PlanDay(
+        new ProgressCommand.PlanStepDate(
             "r1", "p", new AtInstant(Instant.parse("2026-04-14T09:00:00Z"))),
         CaseCommandParser.read(time, any));
   }
 
   @Test
   void needs_no_version_check_so_that_a_plan_never_conflicts() {
-    ProgressCommand.PlanDay plan =
-        new ProgressCommand.PlanDay("r1", "p", new OnDate(LocalDate.of(2026, 4, 14)));
+    ProgressCommand.PlanStepDate plan =
+        new ProgressCommand.PlanStepDate("r1", "p", new OnDate(LocalDate.of(2026, 4, 14)));
     assertFalse(plan.requiresVersionCheck());
     assertTrue(CaseCommandParser.names().contains("plan-day"));
   }

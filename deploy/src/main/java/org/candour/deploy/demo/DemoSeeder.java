@@ -116,7 +116,7 @@ public class DemoSeeder {
     for (PersonId person : names.keySet()) {
       execute(
           by,
-          new PersonCommand.SayHowToReach(
+          new PersonCommand.SetContactDetails(
               person, Optional.of("01632 960 " + line++), Optional.empty()));
     }
     String agency = manager.agency();

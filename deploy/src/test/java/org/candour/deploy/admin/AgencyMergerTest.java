@@ -103,7 +103,7 @@ class AgencyMergerTest {
                   .execute(
                       AUTHOR,
                       reference,
-                      new AccessCommand.TakePart(HOSPITAL.person(), "schools", true),
+                      new AccessCommand.AddRepresentative(HOSPITAL.person(), "schools", true),
                       NOW))
           .isInstanceOf(Outcome.Refused.class);
 
@@ -122,7 +122,8 @@ class AgencyMergerTest {
       done(
           casework
               .moves()
-              .begin(AUTHOR, new CaseMigrationCommand.MoveCases(version, List.of(reference)), NOW));
+              .begin(
+                  AUTHOR, new CaseMigrationCommand.MigrateCases(version, List.of(reference)), NOW));
       casework.moves().migrateNextBatch(AUTHOR.partnership(), 10);
 
       assertThat(owed(office, reference))
@@ -130,7 +131,9 @@ class AgencyMergerTest {
           .allMatch(due -> due.responsiblePartyName().startsWith("Hospitals (formerly"));
       assertThat(office.view(SCHOOL, reference).caller().agencies()).contains("hospitals");
       office.onAccess(
-          AUTHOR, reference, new AccessCommand.TakePart(HOSPITAL.person(), "schools", true));
+          AUTHOR,
+          reference,
+          new AccessCommand.AddRepresentative(HOSPITAL.person(), "schools", true));
       assertThat(casework.returns().agency(HOSPITAL, reference, REVIEW, STEP)).contains("schools");
       done(
           casework

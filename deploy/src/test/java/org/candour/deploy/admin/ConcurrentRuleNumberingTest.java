@@ -73,7 +73,7 @@ class ConcurrentRuleNumberingTest {
     DraftView urgent =
         office.draft(ANN, quorum(other, "bodies.training-sub-group.quorum", "One is enough."));
     office.approved(urgent, LocalDate.of(2026, 12, 22));
-    office.draft(ANN, new PolicyDraftCommand.TakeUpDraft(seen.draft().id()));
+    office.draft(ANN, new PolicyDraftCommand.ResumeDraft(seen.draft().id()));
     DraftView updated =
         office.draft(ANN, new PolicyDraftCommand.UpdateDraft(seen.draft().id(), Optional.empty()));
     assertFalse(updated.newer());

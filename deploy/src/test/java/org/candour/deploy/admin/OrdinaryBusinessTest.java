@@ -232,7 +232,7 @@ class OrdinaryBusinessTest {
     String cancelled = book(CSP, "12-01");
     meeting = book(CSP, "12-15");
     assertThat(titles(view())).doesNotContain("Lighting");
-    node.atMeeting(CLERK, CSP, cancelled, new ScheduleCommand.CallOffMeeting("Snow."));
+    node.atMeeting(CLERK, CSP, cancelled, new ScheduleCommand.CancelMeeting("Snow."));
 
     assertThat(item(view(), item).origin()).startsWith("Carried over from");
     assertThat(node.attachments.list(user("health"), papers(item)).orElseThrow().files())

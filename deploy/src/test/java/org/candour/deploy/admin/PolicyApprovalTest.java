@@ -126,7 +126,7 @@ class PolicyApprovalTest {
     done(office.approve(BEN, quick));
     assertEquals(2, office.version(quick.version()).answers().size(), "returned, then approved");
 
-    office.draft(ANN, new PolicyDraftCommand.TakeUpDraft(open.draft().id()));
+    office.draft(ANN, new PolicyDraftCommand.ResumeDraft(open.draft().id()));
     DraftView updated =
         office.draft(ANN, new PolicyDraftCommand.UpdateDraft(open.draft().id(), Optional.empty()));
     assertFalse(updated.newer(), "what the service wrote itself is no clash");
@@ -214,17 +214,17 @@ class PolicyApprovalTest {
             .filter(rule -> rule.assumed().isPresent())
             .findFirst()
             .orElseThrow();
-    done(office.version(ANN, new PolicyVersionCommand.ConfirmReading(read.id().value())));
-    done(office.version(BEN, new PolicyVersionCommand.ConfirmReading(read.id().value())));
+    done(office.version(ANN, new PolicyVersionCommand.ConfirmInterpretation(read.id().value())));
+    done(office.version(BEN, new PolicyVersionCommand.ConfirmInterpretation(read.id().value())));
     PeopleHistory history = office.auditTrail(office.user(ANN));
     List<String> by =
         history.entries().stream()
-            .filter(entry -> entry.event() instanceof PolicyEvent.ReadingConfirmed)
+            .filter(entry -> entry.event() instanceof PolicyEvent.InterpretationConfirmed)
             .map(entry -> entry.metadata().by().person().value())
             .toList();
     assertEquals(List.of("ann"), by);
     assertRefused(
-        office.version(ANN, new PolicyVersionCommand.ConfirmReading("no-such-rule")),
+        office.version(ANN, new PolicyVersionCommand.ConfirmInterpretation("no-such-rule")),
         "not in the current policy");
   }
 }

@@ -126,7 +126,7 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
     casework()
         .drafts()
         .open(user(ANN))
-        .ifPresent(open -> draft(ANN, new PolicyDraftCommand.SetDraftAside(open.draft().id())));
+        .ifPresent(open -> draft(ANN, new PolicyDraftCommand.ShelveDraft(open.draft().id())));
     return draft(ANN, begin);
   }
 
@@ -166,7 +166,7 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, 
   Outcome<VersionView> sent(DraftView draft, LocalDate from) {
     return version(
         ANN,
-        new PolicyVersionCommand.SendDraft(
+        new PolicyVersionCommand.SubmitDraft(
             draft.draft().id(), draft.draft().revision(), from, "A new name."));
   }
 

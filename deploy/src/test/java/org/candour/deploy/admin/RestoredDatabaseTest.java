@@ -157,7 +157,7 @@ class RestoredDatabaseTest {
         .provisioner.appoint(
             DUDLEY, InstallationFixture.holders("dudley-council", "business-manager", "Angela"));
     RetainedRecordId retainedRecordId = ofDudley(SPRING);
-    CaseCommand mistake = new ReviewCommand.SetAside(Optional.empty(), "Sent twice.");
+    CaseCommand mistake = new ReviewCommand.VoidCase(Optional.empty(), "Sent twice.");
     from.actingAt(SPRING).onCase(KEEPER, retainedRecordId.subject(), mistake);
     return retainedRecordId;
   }

@@ -55,7 +55,7 @@ import org.candour.application.work.home.RestoreTaskService;
 import org.candour.deploy.fixture.CaseworkFixture;
 import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.body.appointment.WorksFor;
-import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
+import org.candour.domain.journal.AccessEvent.RepresentativeRemoved;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
@@ -275,7 +275,7 @@ class RestoredProtectionsTest {
                 .toList());
     appointWorker("kit");
     kept = live.refer();
-    live.access(kept, new AccessCommand.TakePart(new PersonId("kit"), "council", false));
+    live.access(kept, new AccessCommand.AddRepresentative(new PersonId("kit"), "council", false));
     live.record(
         new FamilyCommand.AddRelative(
             Map.of("name", words("Joy Birch"), "relationship", choice("mother"))));
@@ -324,7 +324,7 @@ class RestoredProtectionsTest {
     Stream.of("uncle", "cleared", "newcomer").forEach(person -> other.conflict(kept, person));
     other.conflict(lost, "uncle");
     live.access(kept, new AccessCommand.EndConflict(new PersonId("cleared"), "Another family."));
-    live.access(kept, new AccessCommand.EndPart(new PersonId("kit"), "council"));
+    live.access(kept, new AccessCommand.RemoveRepresentative(new PersonId("kit"), "council"));
     live.people(
         new AppointmentCommand.EndAppointment(
             live.appointment("leaver").id(),
@@ -366,7 +366,7 @@ class RestoredProtectionsTest {
           .extracting(JournalEntry::event)
           .contains(
               new ReturnRestricted(REVIEW, "returns", "council", Set.of("known"), Set.of()),
-              new TakesPartNoLonger("council", new PersonId("kit")));
+              new RepresentativeRemoved("council", new PersonId("kit")));
       assertThat(Family.of(history, Instant.MAX).member(MOTHER).orElseThrow().doNotContact())
           .isTrue();
       assertThat(restored.casework().retention().list(MO).orElseThrow().held()).hasSize(1);

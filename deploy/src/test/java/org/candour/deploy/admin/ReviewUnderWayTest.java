@@ -140,7 +140,7 @@ class ReviewUnderWayTest {
     office.onCase(
         UNIT,
         added.reference(),
-        new ReviewCommand.SetAside(Optional.empty(), "A duplicate."),
+        new ReviewCommand.VoidCase(Optional.empty(), "A duplicate."),
         withReason);
     assertThat(overview().totals()).isEqualTo(without);
   }
@@ -199,7 +199,7 @@ class ReviewUnderWayTest {
     CaseView first = done(add(command("Twice Over")));
     assertRefused(
         add(command("twice OVER", NOTIFIED)), "already been added, as " + first.reference());
-    execute(first, new ReviewCommand.SetAside(Optional.empty(), "Wrong dates."));
+    execute(first, new ReviewCommand.VoidCase(Optional.empty(), "Wrong dates."));
     done(add(command("Twice Over", NOTIFIED)));
   }
 

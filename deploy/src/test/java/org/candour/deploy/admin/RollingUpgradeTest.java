@@ -75,9 +75,9 @@ class RollingUpgradeTest {
       newer.wasProbed(Duration.ZERO);
       done(office.sent(draft, FROM));
 
-      assertThat(refuses(ReviewEvent.ReviewSetAside.class, own.store())).isFalse();
+      assertThat(refuses(ReviewEvent.ReviewEndedEarly.class, own.store())).isFalse();
       older.wasProbed(Duration.ZERO);
-      assertThat(refuses(ReviewEvent.ReviewSetAside.class, own.store())).isTrue();
+      assertThat(refuses(ReviewEvent.ReviewEndedEarly.class, own.store())).isTrue();
       assertThat(RollingUpgrade.READINESS_LEASE).isNotEqualTo(newer.lease());
     }
   }

@@ -246,8 +246,8 @@ class ErasedDataTest {
     }
   }
 
-  private static DutyCommand.TakeBackDuty withdrawal(String duty, long sequence) {
-    return new DutyCommand.TakeBackDuty(duty, sequence);
+  private static DutyCommand.WithdrawDutyCompletion withdrawal(String duty, long sequence) {
+    return new DutyCommand.WithdrawDutyCompletion(duty, sequence);
   }
 
   private static CommandOptions reported(int daysAgo) {

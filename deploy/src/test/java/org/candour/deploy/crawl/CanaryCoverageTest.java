@@ -96,11 +96,11 @@ class CanaryCoverageTest {
           Map.entry(Canary.RELATIVE_NOTE, "ChangeFamilyMember FamilyMemberChanged"),
           Map.entry(Canary.REVIEW_UNDER_WAY, "AddReviewUnderWay"),
           Map.entry(Canary.OTHER_REVIEW_NARRATIVE, "OpenReview"),
-          Map.entry(Canary.SET_ASIDE_REASON, "SetAside CaseSetAside"),
+          Map.entry(Canary.SET_ASIDE_REASON, "VoidCase CaseVoided"),
           Map.entry(Canary.REQUEST_TO_RESPONDENT, "AskAgencies RequestReturns AgenciesAsked"),
           Map.entry(
               Canary.RETURN_PROPOSAL,
-              "ProposeColleague ColleagueProposed AskForMoreTime MoreTimeAsked AnswerReturnProposal"
+              "ProposeColleague ColleagueProposed RequestMoreTime MoreTimeRequested AnswerReturnProposal"
                   + " ReturnProposalAnswered CloseReturn ReturnClosed ChangeReturnDueDate"
                   + " RecordNilReturn RestrictReturn ReturnRestricted"),
           Map.entry(Canary.RETURN, "SendReturn StepDone"),
@@ -110,16 +110,16 @@ class CanaryCoverageTest {
           Map.entry(Canary.DRAFT_RETURN, "SaveReturn"),
           Map.entry(Canary.MANAGER_COMMENT, "HandBackReturn"),
           Map.entry(Canary.STEP_ANSWER, "DoStep SendPack"),
-          Map.entry(Canary.OVERRIDE_REASON, "SittingPlanned"),
+          Map.entry(Canary.OVERRIDE_REASON, "DecisionScheduled"),
           Map.entry(Canary.DECISION_REASONS, "DecideItem DecisionMade"),
-          Map.entry(Canary.COMMENT_ON_DECISION_RECORD, "AnswerRecord RecordAnswered"),
+          Map.entry(Canary.COMMENT_ON_DECISION_RECORD, "AnswerMeetingRecord MeetingRecordAnswered"),
           Map.entry(Canary.ENDORSEMENT, "Endorse EndorsementGiven"),
           Map.entry(Canary.DISAGREEMENT, "DisagreeOnItem RaiseDisagreement DisagreementRaised"),
           Map.entry(Canary.ESCALATION, "EscalateDisagreement DisagreementEscalated"),
           Map.entry(Canary.SETTLEMENT, "SettleDisagreement DisagreementSettled"),
-          Map.entry(Canary.EXTENSION_REASON, "Extend Extended"),
+          Map.entry(Canary.EXTENSION_REASON, "ExtendDeadline DeadlineExtended"),
           Map.entry(Canary.DELAY_REASON, "StartDelay DelayStarted ReviewDelay DelayReviewed"),
-          Map.entry(Canary.MEMBER_AGREEMENT, "Agree Agreed"),
+          Map.entry(Canary.MEMBER_AGREEMENT, "AgreeAsMember MemberAgreed"),
           Map.entry(Canary.BLIND_DECISION, "Decide"),
           Map.entry(Canary.CANDIDATE, "RecordCandidate InviteReviewer CandidateRecorded"),
           Map.entry(Canary.REASON_FOR_CHOICE, "AppointReviewer ReviewerAppointed"),
@@ -165,7 +165,7 @@ class CanaryCoverageTest {
           Map.entry(Canary.AUDIT_REPORT, "ScrutinyReportSubmitted"),
           Map.entry(Canary.DIARY_NOTE, "SaveDiaryEntry DiaryEntryAdded"),
           Map.entry(Canary.CHALLENGE_ANSWER, "AnswerChallenge ChallengeAnswered"),
-          Map.entry(Canary.JOINING_LINK, "LinkMeeting MeetingLinked"),
+          Map.entry(Canary.JOINING_LINK, "SetMeetingLink MeetingDetailsSet"),
           Map.entry(Canary.MEETING_VENUE, "SetMeetingDetails"),
           Map.entry(Canary.MEETING_FILE, "MeetingFileAttached"),
           Map.entry(Canary.BUSINESS_ITEM, "AddItem ChangeItem ItemRaised ItemChanged"),
@@ -176,7 +176,7 @@ class CanaryCoverageTest {
               Canary.PUBLIC_QUESTION,
               "RecordQuestion AnswerQuestion QuestionReceived QuestionAnswered"),
           Map.entry(Canary.STREAM_LINK, "SetStream StreamLinked"),
-          Map.entry(Canary.CANCELLATION_REASON, "CallOffMeeting MeetingCalledOff"),
+          Map.entry(Canary.CANCELLATION_REASON, "CancelMeeting MeetingCancelled"),
           Map.entry(Canary.MINUTES_ON_CASE, "WriteMinutes MinutesSent"),
           Map.entry(Canary.COMMENT_ON_MINUTES, "AnswerMinutes MinutesAnswered"),
           Map.entry(Canary.RECOMMENDATION, "Recommended"),
@@ -196,11 +196,11 @@ class CanaryCoverageTest {
           Map.entry(Canary.ACTION_FEEDBACK, "AnswerAction ActionAnswered"),
           Map.entry(Canary.CONFLICT_REASON, "DeclareConflict LeaveOutCase ConflictDeclared"),
           Map.entry(Canary.CONFLICT_END_REASON, "EndConflict ConflictEnded"),
-          Map.entry(Canary.GRANTED_REQUEST_REASON, "AskAccess AccessAsked"),
+          Map.entry(Canary.GRANTED_REQUEST_REASON, "RequestAccess AccessRequested"),
           Map.entry(
               Canary.ACCESS_REFUSAL_REASON,
-              "RefuseAccess AccessRefused AgreeOnAccess AnswerAgreed"),
-          Map.entry(Canary.ACCESS_END_REASON, "EndAccess AccessEnded"),
+              "RefuseAccess AccessRefused ApproveAccessDecision AccessDecisionApproved"),
+          Map.entry(Canary.ACCESS_END_REASON, "RevokeAccess AccessRevoked"),
           Map.entry(Canary.HISTORY_REMOVAL_REASON, "RemoveHistory RemoveAllHistory HistoryRemoved"),
           Map.entry(Canary.HOLD_REASON, "PlaceHold HoldPlaced LiftHold HoldLifted"),
           Map.entry(Canary.APPOINTMENT_END_REASON, "EndAppointment AppointmentEnded"),
@@ -210,26 +210,26 @@ class CanaryCoverageTest {
   private static final Map<String, String> EXEMPT =
       Map.of(
           "The staff directory, which is about no case and is shared within the partnership",
-          "NamePerson PersonNamed InvitePerson SayHowToReach HowToReach Appoint Appointed"
+          "NamePerson PersonNamed InvitePerson SetContactDetails ContactDetailsSet Appoint Appointed"
               + " WithdrawAppointment ChangeAccount AccountConfirmationRequested OrganisationRecorded",
           "The policy and its approval, which hold no personal data",
-          "BeginDraft ReviseDraft SendDraft ProposeText ApproveVersion ReturnVersion"
-              + " WithdrawVersion PolicySent PolicyApproved PolicyReturned PolicyWithdrawn"
-              + " ReadingConfirmed",
+          "BeginDraft ReviseDraft SubmitDraft ProposeText ApproveVersion ReturnVersion"
+              + " WithdrawVersion PolicySubmitted PolicyApproved PolicyReturned PolicyWithdrawn"
+              + " InterpretationConfirmed",
           "The office calendar and recurring duties, which belong to no case",
-          "CloseDays OpenDays AnswerDays DaysClosed DaysOpened DaysAnswered DoDuty DoDutyForPeriod DutyDone",
+          "CloseDays ReopenDays DecideCalendarChange DaysClosed DaysReopened CalendarChangeDecided DoDuty DoDutyForPeriod DutyDone",
           "The privacy notice, which is about no case and is written to be published",
           "SavePrivacyNotice PrivacyNoticeSaved",
           "A webhook's URL or a sample's random seed",
-          "TellProgram ProgramTold DrawSample SampleDrawn TakeScrutinySample ScrutinySampleTaken",
+          "RegisterWebhook WebhookSwitched DrawSample SampleDrawn TakeScrutinySample ScrutinySampleTaken",
           "Writes the same FactsRecorded event as a referral, which has a canary",
           "RecordFacts",
-          "Holds an area or a reason, for the readers of CaseSetAside, which has a canary",
-          "SetAsideReview ReviewSetAside PassOn CasePassedOn AcceptAsLedElsewhere",
+          "Holds an area or a reason, for the readers of CaseVoided, which has a canary",
+          "EndReviewEarly ReviewEndedEarly PassOn CasePassedOn AcceptAsLedElsewhere",
           "Holds only dates, codes or the ids of questions or steps",
           "RecordDeath PublicReferralRedacted SendNotices",
-          "Its only text is copied from AnswerAgreed, which has a canary",
-          "AccessGiven",
+          "Its only text is copied from AccessDecisionApproved, which has a canary",
+          "AccessGranted",
           "Quotes findings and actions, which have canaries, once one of their readers sends them for approval. PeriodReportTest checks their erasure",
           "ReportFiguresFrozen");
 

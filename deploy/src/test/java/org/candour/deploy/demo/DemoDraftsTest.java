@@ -231,7 +231,7 @@ class DemoDraftsTest {
     demo.onCase(
         MANAGER,
         reference,
-        new ProgressCommand.PlanDay(REVIEW, step, new OnDate(LocalDate.of(2026, 11, 18))));
+        new ProgressCommand.PlanStepDate(REVIEW, step, new OnDate(LocalDate.of(2026, 11, 18))));
 
     assertThat(
             casework

@@ -111,7 +111,9 @@ class GroupWorkTest {
         casework
             .duties()
             .withdraw(
-                MK, new DutyCommand.TakeBackDuty(duty, accepted.done().get(0).sequence()), NOW));
+                MK,
+                new DutyCommand.WithdrawDutyCompletion(duty, accepted.done().get(0).sequence()),
+                NOW));
   }
 
   @Test

@@ -195,7 +195,7 @@ class ImportedActionsTest {
 
     assertThat(summaries().reviews()).extracting(ReviewSummary::subject).doesNotContain(review);
     assertThat(continueAs(review, reference)).isInstanceOf(Outcome.Refused.class);
-    demo.onCase(UNIT, reference, new ReviewCommand.SetAside(Optional.empty(), "Wrong review."));
+    demo.onCase(UNIT, reference, new ReviewCommand.VoidCase(Optional.empty(), "Wrong review."));
     assertThat(summaries().reviews()).extracting(ReviewSummary::subject).contains(review);
   }
 

@@ -121,7 +121,7 @@ class MattersTest {
     assertThat(first.body()).isEqualTo("mktsp");
     assertThat(row(CHAIR, risk).status()).isEqualTo("Escalated");
 
-    demo.atMeeting(MANAGER, "mktsp", first.meeting(), new ScheduleCommand.CallOffMeeting("Snow"));
+    demo.atMeeting(MANAGER, "mktsp", first.meeting(), new ScheduleCommand.CancelMeeting("Snow"));
     MeetingView next =
         done(
             casework

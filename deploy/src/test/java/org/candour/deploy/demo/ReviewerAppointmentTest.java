@@ -250,7 +250,7 @@ class ReviewerAppointmentTest {
     reference =
         demo.run(MK, JsonSerialisation.MAPPER.createArrayNode().addAll(untilDraft.toList()));
     var due =
-        new ProgressCommand.Extend(
+        new ProgressCommand.ExtendDeadline(
             REVIEW, "draft-report", "MK-I-10", LocalDate.of(2026, 9, 1), "Agreed.");
     demo.onCase(MANAGER, reference, due);
     assertThat(casework.lists().unassignedWork(MANAGER))

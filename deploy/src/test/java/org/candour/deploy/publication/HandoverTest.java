@@ -117,7 +117,7 @@ class HandoverTest {
         "read: { duty: Case read, who: board, rule: NS-G-01 }",
         "access: { rule: NS-G-01, declare first: { secret: { name: I will keep it confidential, rule: NS-G-01 } } }");
     assertWithheldFrom("bea");
-    onAccess("bea", new AccessCommand.Declare(new PersonId("bea"), Set.of("secret")));
+    onAccess("bea", new AccessCommand.MakeDeclarations(new PersonId("bea"), Set.of("secret")));
     assertThat(readBy("bea")).allMatch(text -> text.contains(TEXT));
   }
 

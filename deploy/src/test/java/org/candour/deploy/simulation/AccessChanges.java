@@ -76,7 +76,7 @@ record AccessChanges(Scene at) {
     World world = at.world();
     TenantUser user = world.cast().user(person);
     Attempts.submit(world.casework().access()::requestAccess, user, at.reference(), Answers.TEXT);
-    execute(at.manager(), new AccessCommand.GiveAccess(person, world.clock().today()));
+    execute(at.manager(), new AccessCommand.GrantAccess(person, world.clock().today()));
     world.openCase(user, at.reference());
     at.passMidnight("the end of " + person + "'s access");
     return !hasAccess(person);

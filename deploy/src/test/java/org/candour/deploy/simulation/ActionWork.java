@@ -59,7 +59,7 @@ record ActionWork(Visit visit) {
             .agreed(
                 visit.reference(),
                 all.get(all.size() - 1).action(),
-                new TalliedAction(agreed.agency(), visit.today(), agreed.by()));
+                new TalliedAction(agreed.agency(), visit.today(), agreed.dueOn()));
       }
     }
   }

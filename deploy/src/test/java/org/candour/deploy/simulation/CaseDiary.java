@@ -166,12 +166,12 @@ final class CaseDiary {
         Measure.DEADLINE_OVERDUE, passed(review, Set.of(StepDeadline.State.OVERDUE)),
         Measure.DISSENT,
             days(state, act -> act.event() instanceof DecisionEvent.DisagreementRaised),
-        Measure.EXTENDED, days(state, act -> act.event() instanceof ProgressEvent.Extended),
+        Measure.EXTENDED, days(state, act -> act.event() instanceof ProgressEvent.DeadlineExtended),
         Measure.OVERRIDDEN,
             days(
                 state,
                 act ->
-                    !(act.event() instanceof ReviewEvent.CaseSetAside)
+                    !(act.event() instanceof ReviewEvent.CaseVoided)
                         && act.entry().verdict().marks().stream()
                             .anyMatch(flag -> flag.kind() == EntryFlag.Kind.OVERRIDDEN)),
         Measure.UNANSWERED, challenged ? List.of(tallied.received) : List.of());

@@ -84,14 +84,14 @@ record Corrections(Scene at) {
   }
 
   boolean setAside() {
-    at.execute(new ReviewCommand.SetAside(Optional.empty(), Answers.TEXT));
+    at.execute(new ReviewCommand.VoidCase(Optional.empty(), Answers.TEXT));
     tally().setAside(at.reference());
     return true;
   }
 
   boolean restore() {
     correct(
-        at.first(ReviewEvent.CaseSetAside.class).orElseThrow(),
+        at.first(ReviewEvent.CaseVoided.class).orElseThrow(),
         CorrectionEvent.Corrected.WITHDRAWN,
         YES);
     tally().restored(at.reference());

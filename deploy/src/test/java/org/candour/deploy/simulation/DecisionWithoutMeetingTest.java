@@ -141,8 +141,9 @@ class DecisionWithoutMeetingTest {
         .orElseThrow();
   }
 
-  private static CaseCommand response(String step, DecisionEvent.Agreed.Act act, String outcome) {
-    return new DecisionCommand.Agree(
+  private static CaseCommand response(
+      String step, DecisionEvent.MemberAgreed.Act act, String outcome) {
+    return new DecisionCommand.AgreeAsMember(
         REVIEW, step, act, outcome, Optional.empty(), Optional.empty(), Map.of());
   }
 
@@ -150,7 +151,9 @@ class DecisionWithoutMeetingTest {
     for (String seat : seats) {
       world.openCase(member(seat), reference);
       world.execute(
-          member(seat), reference, response("screen", DecisionEvent.Agreed.Act.DECIDE, option));
+          member(seat),
+          reference,
+          response("screen", DecisionEvent.MemberAgreed.Act.DECIDE, option));
     }
   }
 
@@ -223,7 +226,7 @@ class DecisionWithoutMeetingTest {
                 world.execute(
                     member("care"),
                     reference,
-                    response("screen", DecisionEvent.Agreed.Act.DECIDE, "ask")))
+                    response("screen", DecisionEvent.MemberAgreed.Act.DECIDE, "ask")))
         .hasMessageContaining("eclar");
     respond("ask", "care");
     Attempts.submit(

@@ -89,7 +89,7 @@ record Developments(Scene at) {
         LondonTime.dayOf(
             Collections.max(List.of(task.dueBefore().orElseThrow(), at.state().now())));
     ReturnChangeCommand ask =
-        new ReturnChangeCommand.AskForMoreTime(
+        new ReturnChangeCommand.RequestMoreTime(
             task.review(),
             task.step(),
             task.owner().agency().orElseThrow(),
@@ -287,7 +287,7 @@ record Developments(Scene at) {
     }
     world.casework().trials().begin(at.manager(), next);
     world.services().finishBackgroundWork(at.manager().partnership());
-    var move = new CaseMigrationCommand.MoveCases(next, List.of(at.reference()));
+    var move = new CaseMigrationCommand.MigrateCases(next, List.of(at.reference()));
     Attempts.submit(options -> world.casework().moves().begin(at.manager(), move, options));
     at.watcher()
         .write(

@@ -145,7 +145,7 @@ record MeetingWork(Visit visit) {
             .orElseThrow(() -> new Attempts.Refusal("No meeting is booked."));
     SimulatedClock clock = visit.world().clock();
     if (meeting.startsAt().day().isBefore(clock.today())) {
-      execute(meeting, new ScheduleCommand.MoveMeeting(new AtInstant(clock.instant())));
+      execute(meeting, new ScheduleCommand.RescheduleMeeting(new AtInstant(clock.instant())));
     }
     clock.advanceTo(meeting.startsAt().start());
     MeetingStatus.ItemStanding item = takeAttendance(meeting);

@@ -221,7 +221,7 @@ final class Neglect {
           .execute(
               world.manager(),
               reference,
-              new ProgressCommand.Extend(
+              new ProgressCommand.ExtendDeadline(
                   due.review(),
                   due.step(),
                   due.rule().id().value(),

@@ -200,7 +200,7 @@ final class ProtectedCase {
   private void admitGuest() {
     TenantUser user = world.cast().user(guest);
     Attempts.submit(world.casework().access()::requestAccess, user, reference, "An audit.");
-    execute(new AccessCommand.GiveAccess(guest, world.clock().today().plusDays(30)));
+    execute(new AccessCommand.GrantAccess(guest, world.clock().today().plusDays(30)));
     world.openCase(user, reference);
   }
 

@@ -213,7 +213,8 @@ record ReturnWork(Visit visit) {
             .orElseGet(() -> visit.world().cast().addContact(agency));
     execute(
         visit.user(),
-        new ReturnCommand.AskForWord(review, offer.step(), agency, manager, answer, seen));
+        new ReturnCommand.RequestManagerApproval(
+            review, offer.step(), agency, manager, answer, seen));
     TenantUser approver = visit.world().cast().user(manager);
     if (visit
         .world()

@@ -281,7 +281,8 @@ public final class SimulatedPartnership {
     for (CaseView.MeetingLink meeting : world.openCase(manager, reference).meetings()) {
       if (meeting.startsAt().start().isAfter(now)) {
         ScheduleCommand move =
-            new ScheduleCommand.MoveMeeting(new AtInstant(now.truncatedTo(ChronoUnit.MINUTES)));
+            new ScheduleCommand.RescheduleMeeting(
+                new AtInstant(now.truncatedTo(ChronoUnit.MINUTES)));
         Attempts.submit(
             options ->
                 world

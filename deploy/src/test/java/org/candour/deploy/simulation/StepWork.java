@@ -107,11 +107,11 @@ record StepWork(Visit visit) {
     String review = visit.task().review();
     Map<String, Value> answers = fillIn(offer, option);
     if (visit.status().asksMembers() && visit.basis(offer) == EntryBasis.ACT) {
-      DecisionEvent.Agreed.Act act =
+      DecisionEvent.MemberAgreed.Act act =
           offer.act() == Offer.Act.DECIDE
-              ? DecisionEvent.Agreed.Act.DECIDE
-              : DecisionEvent.Agreed.Act.ENDORSE;
-      return new DecisionCommand.Agree(
+              ? DecisionEvent.MemberAgreed.Act.DECIDE
+              : DecisionEvent.MemberAgreed.Act.ENDORSE;
+      return new DecisionCommand.AgreeAsMember(
           review, offer.step(), act, option, Optional.empty(), Optional.empty(), answers);
     }
     return switch (offer.act()) {

@@ -122,7 +122,7 @@ record World(Services services, Framework framework, Cast cast, Dice dice, Tally
         casework().access()::execute,
         user,
         reference,
-        new AccessCommand.Declare(user.person(), declarations));
+        new AccessCommand.MakeDeclarations(user.person(), declarations));
     return casework().cases().view(user, reference).orElseThrow();
   }
 

@@ -93,8 +93,8 @@ class WebhookDeliveryRunTest {
         InstallationFixture own = InstallationFixture.create()) {
       server.respondWith(503);
       own.provisionKent(NOW, "Hannah Frost");
-      WebhookCommand.TellProgram tell =
-          new WebhookCommand.TellProgram(server.url().toString(), Set.of("case-referred"));
+      WebhookCommand.RegisterWebhook tell =
+          new WebhookCommand.RegisterWebhook(server.url().toString(), Set.of("case-referred"));
       assertInstanceOf(
           Outcome.Refused.class,
           service(own, NOW, WebhookConfig.ssrfGuard("")).execute(WHO, tell, CommandOptions.now()));
@@ -110,7 +110,7 @@ class WebhookDeliveryRunTest {
           done(service(own, NOW.plusSeconds(90), ALLOWING)
                   .execute(
                       WHO,
-                      new WebhookCommand.RenewCallbackSecret(set.programs().get(0).webhookId()),
+                      new WebhookCommand.RotateWebhookSecret(set.programs().get(0).webhookId()),
                       CommandOptions.now()))
               .newSecret()
               .orElseThrow()

@@ -34,7 +34,7 @@ record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal j
               changeAction.action(),
               changeAction.agency(),
               changeAction.person(),
-              changeAction.by(),
+              changeAction.dueOn(),
               Map.of(ActionChanged.REASON, new Value.Text(changeAction.reason()))));
     }
     if (command instanceof ActionCommand.RemindActions remindActions) {
@@ -125,7 +125,7 @@ record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal j
               recommendation,
               agreed.agency(),
               agreed.person(),
-              agreed.by(),
+              agreed.dueOn(),
               answers));
     }
     if (all.isEmpty()) {

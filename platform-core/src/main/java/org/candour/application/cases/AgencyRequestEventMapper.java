@@ -60,10 +60,10 @@ record AgencyRequestEventMapper(
         .forEach(
             (agency, person) -> {
               context.requireKnownPerson(person);
-              all.add(new AccessEvent.TakesPart(agency, person, true));
+              all.add(new AccessEvent.RepresentativeAdded(agency, person, true));
             });
     askAgencies
-        .words()
+        .message()
         .ifPresent(
             text ->
                 all.add(

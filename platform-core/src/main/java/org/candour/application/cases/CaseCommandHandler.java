@@ -293,7 +293,7 @@ public record CaseCommandHandler(CommandContext context) {
     }
     List<JournalEvent> events = toEvents(row, journal, command);
     JournalEvent event = events.get(0);
-    if (event instanceof DecisionEvent.Agreed agreed && agreed.agreedEvent().isPresent()) {
+    if (event instanceof DecisionEvent.MemberAgreed agreed && agreed.agreedEvent().isPresent()) {
       // the agreement of the last required member also records the body's decision
       LoadedCase loaded = context.load(row);
       for (JournalEvent act :
@@ -308,9 +308,9 @@ public record CaseCommandHandler(CommandContext context) {
     if (event instanceof CorrectionEvent.Corrected correction
         && correction.field().equals(CorrectionEvent.Corrected.WITHDRAWN)) {
       RequestContext.OpenedCase opened = context.openCase(row.reference());
-      keepReadReturn(opened, correction.place());
+      keepReadReturn(opened, correction.sequence());
       Optional<CaseReferral> referral =
-          ReferralWithdrawal.referralAt(opened.caseFile(), correction.place());
+          ReferralWithdrawal.referralAt(opened.caseFile(), correction.sequence());
       if (referral.isPresent()) {
         return new ReferralWithdrawal(context, opened, referral.get()).apply(correction);
       }
@@ -325,7 +325,7 @@ public record CaseCommandHandler(CommandContext context) {
     List<JournalEvent> events = new ArrayList<>(List.of(withdrawal));
     if (journal
                 .entries()
-                .find(withdrawal.place())
+                .find(withdrawal.sequence())
                 .filter(KnownEntry::isActive)
                 .map(KnownEntry::event)
                 .orElse(null)

@@ -183,7 +183,7 @@ public record CaseViewBuilder(RequestContext request) {
   /** Listing a case on an agenda is recorded in its journal, so most cases need no query. */
   private Stream<CaseView.MeetingLink> links(String id, Journal journal, Assessment whole) {
     return journal.stream()
-            .noneMatch(entry -> entry.event() instanceof ProgressEvent.SittingPlanned)
+            .noneMatch(entry -> entry.event() instanceof ProgressEvent.DecisionScheduled)
         ? Stream.empty()
         : request.tx().meetings().ofCase(partnership(), id).stream()
             .filter(row -> !row.meeting().cancelled())

@@ -4,7 +4,7 @@ import java.util.List;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.store.UnconfirmedAttendanceRow;
 import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.Engine;
 
@@ -20,7 +20,7 @@ final class ConfirmationProjector implements CaseListener {
   /** Returns whether the entry may change who has to confirm a meeting's record. */
   private static boolean affectsConfirmations(JournalEntry entry) {
     return entry.event().basedOnSitting().isPresent()
-        || entry.event() instanceof RecordAnswered
+        || entry.event() instanceof MeetingRecordAnswered
         || entry.event() instanceof CorrectionEvent.Corrected;
   }
 

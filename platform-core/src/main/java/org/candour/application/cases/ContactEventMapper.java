@@ -42,7 +42,7 @@ record ContactEventMapper(CommandContext context, List<JournalEntry> journal) {
       return new ContactEvent.PromiseMade(
           "promise-" + (promises().count() + 1),
           promise.member(),
-          promise.by(),
+          promise.dueOn(),
           Map.of(ContactFields.PROMISE, new Value.Text(promise.text())));
     }
     if (command instanceof ContactCommand.ClosePromise close) {

@@ -6,22 +6,22 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.Sitting;
 
 /** Maps corrections and responses to a meeting's record to events. */
 record CorrectionEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
   JournalEvent eventFor(CorrectionCommand command) {
-    if (command instanceof CorrectionCommand.AnswerRecord answerRecord) {
-      return new CorrectionEvent.RecordAnswered(
-          answerRecord.place(),
+    if (command instanceof CorrectionCommand.AnswerMeetingRecord answerRecord) {
+      return new CorrectionEvent.MeetingRecordAnswered(
+          answerRecord.sequence(),
           answer(answerRecord),
           answerRecord.text().map(ScrutinyEventMapper::text).orElse(Map.of()));
     }
     if (command instanceof CorrectionCommand.Correct correct) {
       return new CorrectionEvent.Corrected(
-          correct.place(), correct.field(), Map.of(correct.field(), correct.value()));
+          correct.sequence(), correct.field(), Map.of(correct.field(), correct.value()));
     }
     throw new IllegalArgumentException("No events for " + command.getClass());
   }
@@ -30,12 +30,13 @@ record CorrectionEventMapper(CommandContext context, PartnershipData.StoredJourn
    * Treats "right" as a confirmation when the chair or the business unit says it of a record that
    * awaits confirmation.
    */
-  private RecordAnswered.Answer answer(CorrectionCommand.AnswerRecord answerRecord) {
+  private MeetingRecordAnswered.Answer answer(CorrectionCommand.AnswerMeetingRecord answerRecord) {
     boolean confirms =
-        answerRecord.answer() == RecordAnswered.Answer.RIGHT
+        answerRecord.answer() == MeetingRecordAnswered.Answer.RIGHT
             && journal.entries().known().stream()
                 .filter(
-                    known -> known.sequence() == answerRecord.place() && known.awaitsConfirmation())
+                    known ->
+                        known.sequence() == answerRecord.sequence() && known.awaitsConfirmation())
                 .anyMatch(
                     known ->
                         context.caller().inBusinessUnit()
@@ -44,6 +45,6 @@ record CorrectionEventMapper(CommandContext context, PartnershipData.StoredJourn
                                 .basedOnSitting()
                                 .flatMap(Sitting::chair)
                                 .equals(Optional.of(context.person())));
-    return confirms ? RecordAnswered.Answer.CONFIRMED : answerRecord.answer();
+    return confirms ? MeetingRecordAnswered.Answer.CONFIRMED : answerRecord.answer();
   }
 }

@@ -37,7 +37,7 @@ final class DecisionEventMapper {
       return new DecisionEvent.DisagreementEscalated(
           escalateDisagreement.review(),
           escalateDisagreement.step(),
-          escalateDisagreement.rung(),
+          escalateDisagreement.level(),
           Map.of("reason", new Value.Text(escalateDisagreement.reason())),
           Optional.empty());
     }
@@ -50,10 +50,10 @@ final class DecisionEventMapper {
           Optional.empty(),
           Optional.empty());
     }
-    if (command instanceof DecisionCommand.Agree agree) {
+    if (command instanceof DecisionCommand.AgreeAsMember agree) {
       Map<String, Value> answers = new HashMap<>(agree.answers());
       agree.reason().ifPresent(reason -> answers.put("reason", new Value.Text(reason)));
-      return new DecisionEvent.Agreed(
+      return new DecisionEvent.MemberAgreed(
           agree.review(), agree.step(), agree.act(), agree.to(), agree.until(), answers);
     }
     throw new IllegalArgumentException("No events for " + command.getClass());

@@ -39,7 +39,7 @@ public record ExportEntrySelector(CaseView view, Optional<JournalEntry> decision
 
   private boolean follows(JournalEvent event, JournalEvent decided, Set<Long> shown) {
     if (event instanceof Corrected corrected) {
-      return shown.contains(corrected.place());
+      return shown.contains(corrected.sequence());
     }
     if (event instanceof AttendanceCorrected attendanceCorrected) {
       return attendanceCorrected.review().equals(review(decided))

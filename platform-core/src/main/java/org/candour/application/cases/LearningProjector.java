@@ -62,7 +62,7 @@ public final class LearningProjector implements CaseListener {
     return isLearning(entry)
         || entry.event() instanceof PublicationEvent.ReleaseWithdrawn
         || entry.event() instanceof CorrectionEvent.Corrected
-        || entry.event() instanceof ReviewEvent.CaseSetAside;
+        || entry.event() instanceof ReviewEvent.CaseVoided;
   }
 
   private static List<FindingRow> findings(

@@ -53,11 +53,11 @@ record ProgressEventMapper(CommandContext context, CaseRow row) {
       return new ProgressEvent.StepDone(
           doStep.review(), doStep.step(), doStep.agency(), doStep.answer(), doStep.answers());
     }
-    if (command instanceof ProgressCommand.PlanDay planDay) {
-      return new ProgressEvent.DayPlanned(planDay.review(), planDay.step(), planDay.on());
+    if (command instanceof ProgressCommand.PlanStepDate planDay) {
+      return new ProgressEvent.StepDatePlanned(planDay.review(), planDay.step(), planDay.on());
     }
-    if (command instanceof ProgressCommand.Extend extend) {
-      return new ProgressEvent.Extended(
+    if (command instanceof ProgressCommand.ExtendDeadline extend) {
+      return new ProgressEvent.DeadlineExtended(
           extend.review(),
           extend.step(),
           extend.rule(),

@@ -20,7 +20,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.journal.ReviewEvent.CaseSetAside;
+import org.candour.domain.journal.ReviewEvent.CaseVoided;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
@@ -39,10 +39,10 @@ public record ReviewEventMapper(
     if (command instanceof ReviewCommand.RecordFacts recordFacts) {
       return List.of(new ReviewEvent.FactsRecorded(recordFacts.facts()));
     }
-    if (command instanceof ReviewCommand.SetAside setAside) {
+    if (command instanceof ReviewCommand.VoidCase setAside) {
       return List.of(caseSetAside(setAside));
     }
-    if (command instanceof ReviewCommand.SetAsideReview setAside) {
+    if (command instanceof ReviewCommand.EndReviewEarly setAside) {
       return setAside(setAside);
     }
     if (command instanceof ReviewCommand.PassOn passOn) {
@@ -76,7 +76,7 @@ public record ReviewEventMapper(
             review, openReview.type(), openReview.agency(), openReview.answers()));
     for (String earlier :
         new TreeSet<>(openReview.replaces().orElseGet(() -> givingWayTo(openReview)))) {
-      events.add(new ReviewEvent.ReviewSetAside(earlier, Optional.of(review), Map.of()));
+      events.add(new ReviewEvent.ReviewEndedEarly(earlier, Optional.of(review), Map.of()));
     }
     return events;
   }
@@ -84,7 +84,8 @@ public record ReviewEventMapper(
   /** While an older node is serving, the review opens and the earlier one is left to be ended. */
   private Set<String> givingWayTo(ReviewCommand.OpenReview command) {
     Optional<ReviewType> type = context.caller().framework().pathway(command.type());
-    if (type.isEmpty() || RollingUpgrade.refuses(ReviewEvent.ReviewSetAside.class, context.tx())) {
+    if (type.isEmpty()
+        || RollingUpgrade.refuses(ReviewEvent.ReviewEndedEarly.class, context.tx())) {
       return Set.of();
     }
     Assessment assessment = context.load(row).assessment();
@@ -100,11 +101,11 @@ public record ReviewEventMapper(
   }
 
   /** The case details that were entered to open a mistaken review are withdrawn with it. */
-  private List<JournalEvent> setAside(ReviewCommand.SetAsideReview command) {
+  private List<JournalEvent> setAside(ReviewCommand.EndReviewEarly command) {
     Value reason = new Value.Text(command.reason());
     List<JournalEvent> events = new ArrayList<>();
     events.add(
-        new ReviewEvent.ReviewSetAside(
+        new ReviewEvent.ReviewEndedEarly(
             command.review(),
             command.instead(),
             command.reason().isBlank() ? Map.of() : Map.of("reason", reason)));
@@ -128,8 +129,8 @@ public record ReviewEventMapper(
    * <p>If it duplicates another case, the caller must have access to that one. The refusal does not
    * reveal whether an inaccessible case exists.
    */
-  private CaseSetAside caseSetAside(ReviewCommand.SetAside setAside) {
-    return new CaseSetAside(
+  private CaseVoided caseSetAside(ReviewCommand.VoidCase setAside) {
+    return new CaseVoided(
         setAside.instead().map(this::duplicatedReference),
         Map.of("reason", new Value.Text(setAside.reason())));
   }

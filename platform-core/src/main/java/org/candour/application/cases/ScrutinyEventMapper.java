@@ -17,7 +17,7 @@ final class ScrutinyEventMapper {
     }
     if (command instanceof ScrutinyCommand.AnswerChallenge answerChallenge) {
       return new ScrutinyEvent.ChallengeAnswered(
-          answerChallenge.place(), text(answerChallenge.text()));
+          answerChallenge.sequence(), text(answerChallenge.text()));
     }
     throw new IllegalArgumentException("No events for " + command.getClass());
   }

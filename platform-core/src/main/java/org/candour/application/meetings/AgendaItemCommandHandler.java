@@ -58,7 +58,7 @@ record AgendaItemCommandHandler(
         new AgendaEvent.ItemListed(
             status.meeting(), item, row.id(), listItem.review(), listItem.step());
     JournalEvent planned =
-        new ProgressEvent.SittingPlanned(
+        new ProgressEvent.DecisionScheduled(
             listItem.review(),
             listItem.step(),
             work.body(),
@@ -107,10 +107,11 @@ record AgendaItemCommandHandler(
     return status.item(item).orElseThrow(MeetingCommandHandler::noSuchItem);
   }
 
-  PartnershipData.StoredJournal invite(AgendaCommand.Invite invite) {
+  PartnershipData.StoredJournal invite(AgendaCommand.InviteToItem invite) {
     ItemStanding item = item(invite.item());
     work.change().requireKnownPerson(invite.person());
-    JournalEvent invited = new AgendaEvent.Invited(status.meeting(), item.item(), invite.person());
+    JournalEvent invited =
+        new AgendaEvent.InvitedToItem(status.meeting(), item.item(), invite.person());
     PartnershipData.StoredJournal after =
         work.append(journal, work.accept(bodyFile, journal, invited));
     work.tx()

@@ -42,10 +42,10 @@ record AgendaItemVisibility(RequestContext request) {
     if (event instanceof MeetingEvent.MeetingCalled meetingCalled) {
       return Optional.of(meetingCalled.meeting());
     }
-    if (event instanceof MeetingEvent.MeetingMoved meetingMoved) {
+    if (event instanceof MeetingEvent.MeetingRescheduled meetingMoved) {
       return Optional.of(meetingMoved.meeting());
     }
-    if (event instanceof MeetingEvent.MeetingCalledOff meetingCalledOff) {
+    if (event instanceof MeetingEvent.MeetingCancelled meetingCalledOff) {
       return Optional.of(meetingCalledOff.meeting());
     }
     if (event instanceof MeetingEvent.MeetingFileAttached meetingFileAttached) {

@@ -63,7 +63,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
 
   /** Changes how a person attends by recording a departure and a new arrival in one transaction. */
   PartnershipData.StoredJournal changeAttendance(
-      AttendanceCommand.AttendOtherwise attendOtherwise,
+      AttendanceCommand.ChangeAttendance attendOtherwise,
       BodyFile bodyFile,
       PartnershipData.StoredJournal journal) {
     JournalEvent left = toEvent(new AttendanceCommand.Depart(attendOtherwise.as().person()));
@@ -90,7 +90,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
       AttendanceCommand.CorrectAttendance correctAttendance,
       BodyFile bodyFile,
       PartnershipData.StoredJournal journal) {
-    JournalEvent withdrawn = Corrected.withdrawalOf(correctAttendance.place());
+    JournalEvent withdrawn = Corrected.withdrawalOf(correctAttendance.sequence());
     return updateCases(
         work.append(journal, work.accept(bodyFile, journal, withdrawn)), (item, settled) -> true);
   }

@@ -85,7 +85,7 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
 
   /** Withdraws the record that a duty was done. */
   public Outcome<BodyView> withdraw(
-      TenantUser user, DutyCommand.TakeBackDuty command, CommandOptions options) {
+      TenantUser user, DutyCommand.WithdrawDutyCompletion command, CommandOptions options) {
     return write(
         user,
         command,
@@ -93,7 +93,7 @@ public record DutyService(CommandRunner runner, QueryRunner queries) {
         options,
         appending(
             new CorrectionEvent.Corrected(
-                command.place(),
+                command.sequence(),
                 CorrectionEvent.Corrected.WITHDRAWN,
                 Map.of(CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)))));
   }

@@ -209,13 +209,13 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     if (command instanceof ErasureCommand.Erase erase) {
       return new UpdatedMeeting(erase(journal, erase), meeting);
     }
-    if (command instanceof ScheduleCommand.MoveMeeting moveMeeting) {
+    if (command instanceof ScheduleCommand.RescheduleMeeting moveMeeting) {
       return new UpdatedMeeting(rescheduler.move(moveMeeting), meeting);
     }
-    if (command instanceof ScheduleCommand.CallOffMeeting callOffMeeting) {
+    if (command instanceof ScheduleCommand.CancelMeeting callOffMeeting) {
       return new UpdatedMeeting(rescheduler.cancel(callOffMeeting), meeting);
     }
-    if (command instanceof ScheduleCommand.LinkMeeting linkMeeting) {
+    if (command instanceof ScheduleCommand.SetMeetingLink linkMeeting) {
       MeetingDetails details =
           MeetingDetails.of(meeting, journal.entries()).withLink(linkMeeting.link());
       return new UpdatedMeeting(setDetails(details, bodyFile, journal, meeting), meeting);
@@ -228,7 +228,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
       return new UpdatedMeeting(
           recordResponse(answerInvitation, bodyFile, journal, meeting), meeting);
     }
-    if (command instanceof AgendaCommand.Invite invite) {
+    if (command instanceof AgendaCommand.InviteToItem invite) {
       return withInvitationsUpdated(items.invite(invite), meeting);
     }
     if (command instanceof AgendaCommand.EndInvitation endInvitation) {
@@ -243,7 +243,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     if (command instanceof AgendaCommand.DisagreeOnItem disagreeOnItem) {
       return new UpdatedMeeting(items.disagree(disagreeOnItem), meeting);
     }
-    if (command instanceof AttendanceCommand.AttendOtherwise attendOtherwise) {
+    if (command instanceof AttendanceCommand.ChangeAttendance attendOtherwise) {
       return new UpdatedMeeting(
           attendance.changeAttendance(attendOtherwise, bodyFile, journal), meeting);
     }
@@ -280,7 +280,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
       String meeting) {
     change().requireKnownPerson(answerInvitation.person());
     JournalEvent answered =
-        new MeetingEvent.MeetingAnswered(
+        new MeetingEvent.MeetingInvitationAnswered(
             meeting,
             answerInvitation.person(),
             answerInvitation.comes(),
@@ -297,7 +297,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     if (command instanceof AgendaCommand.DisagreeOnItem disagreeOnItem) {
       return Optional.of(disagreeOnItem.item());
     }
-    if (command instanceof AgendaCommand.Invite invite) {
+    if (command instanceof AgendaCommand.InviteToItem invite) {
       return Optional.of(invite.item());
     }
     if (command instanceof AgendaCommand.EndInvitation endInvitation) {

@@ -34,7 +34,7 @@ record MeetingFollowUp(MeetingCommandHandler work) {
 
   MeetingCommandHandler.UpdatedMeeting after(
       MeetingCommand command, MeetingCommandHandler.UpdatedMeeting updated) {
-    if (command instanceof ScheduleCommand.CallOffMeeting) {
+    if (command instanceof ScheduleCommand.CancelMeeting) {
       return afterBooking(updated);
     }
     if (command instanceof AgendaCommand.DecideItem decided && hasMatters()) {

@@ -38,12 +38,12 @@ record MeetingRescheduler(
     BodyFile bodyFile,
     PartnershipData.StoredJournal journal) {
 
-  PartnershipData.StoredJournal move(ScheduleCommand.MoveMeeting moveMeeting) {
+  PartnershipData.StoredJournal move(ScheduleCommand.RescheduleMeeting moveMeeting) {
     PartnershipData.StoredJournal after =
         appendToAll(
-            new MeetingEvent.MeetingMoved(status.meeting(), moveMeeting.startsAt()),
+            new MeetingEvent.MeetingRescheduled(status.meeting(), moveMeeting.startsAt()),
             item ->
-                new ProgressEvent.SittingPlanned(
+                new ProgressEvent.DecisionScheduled(
                     item.review(),
                     item.step(),
                     work.body(),
@@ -54,13 +54,13 @@ record MeetingRescheduler(
     return updateProjections(after, moveMeeting.startsAt(), "called");
   }
 
-  PartnershipData.StoredJournal cancel(ScheduleCommand.CallOffMeeting callOffMeeting) {
+  PartnershipData.StoredJournal cancel(ScheduleCommand.CancelMeeting callOffMeeting) {
     PartnershipData.StoredJournal after =
         appendToAll(
-            new MeetingEvent.MeetingCalledOff(
+            new MeetingEvent.MeetingCancelled(
                 status.meeting(), Map.of("reason", new Value.Text(callOffMeeting.reason()))),
             item ->
-                new ProgressEvent.SittingCalledOff(
+                new ProgressEvent.DecisionUnscheduled(
                     item.review(), item.step(), work.body(), status.meeting(), item.item()));
     undecidedItems()
         .forEach(item -> work.saveItem(status.meeting(), item, MeetingService.CALLED_OFF));

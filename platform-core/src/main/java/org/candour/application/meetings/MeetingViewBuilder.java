@@ -218,7 +218,7 @@ record MeetingViewBuilder(RequestContext request) {
   /** Returns whether the engine would accept a cancellation from the caller now. */
   private boolean canChange(MeetingStatus status, BodyFile bodyFile) {
     JournalEvent off =
-        new MeetingEvent.MeetingCalledOff(
+        new MeetingEvent.MeetingCancelled(
             status.meeting(), Map.of("reason", new Value.Text("It is asked about.")));
     Proposal asked =
         new Proposal(

@@ -186,7 +186,7 @@ public record RecurringDutyCalculator(
             .filter(JournalEntry::effective)
             .map(JournalEntry::event)
             .filter(Corrected.class::isInstance)
-            .map(event -> ((Corrected) event).place())
+            .map(event -> ((Corrected) event).sequence())
             .toList();
     return journal.stream()
         .filter(e -> e.event() instanceof DutyEvent.DutyDone)

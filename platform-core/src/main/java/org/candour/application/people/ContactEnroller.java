@@ -67,7 +67,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
 
   /** Sends a pending invitation again, which invalidates its previous link. */
   public EnrolledContact inviteAgain(String agency, PersonId invitee) {
-    return invited(append(new InvitationCommand.InviteAgain(invitee, handOver)), agency);
+    return invited(append(new InvitationCommand.ResendInvitation(invitee, handOver)), agency);
   }
 
   private EnrolledContact invited(Roster roster, String agency) {
@@ -91,7 +91,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
     ContactDetails details = roster.contactDetails(person);
     if (contact.telephone().isPresent() && !contact.telephone().equals(details.telephone())) {
       append(
-          new PersonCommand.SayHowToReach(
+          new PersonCommand.SetContactDetails(
               person,
               contact.telephone(),
               details.cover().filter(cover -> !cover.until().isBefore(context.today()))));

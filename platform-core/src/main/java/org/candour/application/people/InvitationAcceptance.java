@@ -204,7 +204,7 @@ public record InvitationAcceptance(CommandRunner runner) {
     Outcome<Found> outcome =
         runner.runForNewUser(
             user,
-            new JoinCommand.ComeIn(found.get().invited()),
+            new JoinCommand.AcceptInvitation(found.get().invited()),
             (data, tx, now) ->
                 use(
                     secret,

@@ -37,7 +37,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.PersonEvent;
-import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.ContactDetailsSet;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.tenancy.PartnershipId;
@@ -289,7 +289,8 @@ public record PartnershipJournal(
     if (invitePerson.telephone().isPresent()) {
       all.add(
           contactDetailsEvent(
-              new PersonCommand.SayHowToReach(person, invitePerson.telephone(), Optional.empty())));
+              new PersonCommand.SetContactDetails(
+                  person, invitePerson.telephone(), Optional.empty())));
     }
     all.add(roleGiven(person, invitePerson, now));
     return all;
@@ -308,35 +309,37 @@ public record PartnershipJournal(
         invitation.answers());
   }
 
-  private static JournalEvent contactDetailsEvent(PersonCommand.SayHowToReach sayHowToReach) {
+  private static JournalEvent contactDetailsEvent(PersonCommand.SetContactDetails sayHowToReach) {
     Map<String, Value> answers = new HashMap<>();
     sayHowToReach
         .telephone()
         .map(String::strip)
         .filter(number -> !number.isEmpty())
-        .ifPresent(number -> answers.put(HowToReach.TELEPHONE, new Value.Text(number)));
+        .ifPresent(number -> answers.put(ContactDetailsSet.TELEPHONE, new Value.Text(number)));
     sayHowToReach
         .cover()
         .ifPresent(
             cover -> {
-              answers.put(HowToReach.COVERED_BY, new Value.Text(cover.by().value()));
-              answers.put(HowToReach.COVERED_FROM, new Value.Moment(new OnDate(cover.from())));
-              answers.put(HowToReach.COVERED_UNTIL, new Value.Moment(new OnDate(cover.until())));
+              answers.put(ContactDetailsSet.COVERED_BY, new Value.Text(cover.by().value()));
+              answers.put(
+                  ContactDetailsSet.COVERED_FROM, new Value.Moment(new OnDate(cover.from())));
+              answers.put(
+                  ContactDetailsSet.COVERED_UNTIL, new Value.Moment(new OnDate(cover.until())));
             });
-    return new HowToReach(sayHowToReach.person(), answers);
+    return new ContactDetailsSet(sayHowToReach.person(), answers);
   }
 
   private JournalEvent toEvent(PeopleCommand command) {
     if (command instanceof PersonCommand.NamePerson namePerson) {
       return named(namePerson);
     }
-    if (command instanceof InvitationCommand.InviteAgain inviteAgain) {
+    if (command instanceof InvitationCommand.ResendInvitation inviteAgain) {
       return new PersonInvited(inviteAgain.person());
     }
     if (command instanceof InvitationCommand.WithdrawInvitation withdrawInvitation) {
       return new InvitationWithdrawn(withdrawInvitation.person());
     }
-    if (command instanceof PersonCommand.SayHowToReach sayHowToReach) {
+    if (command instanceof PersonCommand.SetContactDetails sayHowToReach) {
       return contactDetailsEvent(sayHowToReach);
     }
     if (command instanceof PersonCommand.EndSessions end) {
@@ -364,7 +367,7 @@ public record PartnershipJournal(
     if (!withdrawAppointment.reason().isBlank()) {
       answers.put(REASON, new Value.Text(withdrawAppointment.reason()));
     }
-    return new Corrected(withdrawAppointment.place(), Corrected.WITHDRAWN, answers);
+    return new Corrected(withdrawAppointment.sequence(), Corrected.WITHDRAWN, answers);
   }
 
   static JournalEvent named(PersonCommand.NamePerson namePerson) {

@@ -164,11 +164,11 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
       CommandContext context, PeopleView view, PeopleCommand command) {
     boolean handsOver =
         (command instanceof InvitationCommand.InvitePerson first && first.handOver())
-            || (command instanceof InvitationCommand.InviteAgain again && again.handOver())
+            || (command instanceof InvitationCommand.ResendInvitation again && again.handOver())
             || (command instanceof InvitationCommand.ChangeAccount change && change.handOver())
             || (command instanceof InvitationCommand.DeclineAccount decline && decline.handOver());
     if (!(command instanceof InvitationCommand.InvitePerson
-        || command instanceof InvitationCommand.InviteAgain
+        || command instanceof InvitationCommand.ResendInvitation
         || command instanceof InvitationCommand.ChangeAccount
         || command instanceof InvitationCommand.DeclineAccount)) {
       return Optional.empty();

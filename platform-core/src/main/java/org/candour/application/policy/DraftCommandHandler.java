@@ -55,13 +55,13 @@ record DraftCommandHandler(DraftQueries queries) {
     if (command instanceof PolicyDraftCommand.UndoUpTo undoUpTo) {
       return undoUpTo(undoUpTo);
     }
-    if (command instanceof PolicyDraftCommand.SetDraftAside setDraftAside) {
+    if (command instanceof PolicyDraftCommand.ShelveDraft setDraftAside) {
       return changeState(State.ASIDE, requireOpenDraft(setDraftAside.draft()));
     }
-    if (command instanceof PolicyDraftCommand.ThrowAwayDrafts throwAwayDrafts) {
+    if (command instanceof PolicyDraftCommand.DeleteDrafts throwAwayDrafts) {
       return discard(throwAwayDrafts);
     }
-    if (command instanceof PolicyDraftCommand.TakeUpDraft takeUpDraft) {
+    if (command instanceof PolicyDraftCommand.ResumeDraft takeUpDraft) {
       return resume(takeUpDraft);
     }
     if (command instanceof PolicyDraftCommand.UpdateDraftTo updateDraftTo) {
@@ -221,7 +221,7 @@ record DraftCommandHandler(DraftQueries queries) {
   }
 
   /** Deletes the drafts and returns the view of the last one before deletion. */
-  private DraftView discard(PolicyDraftCommand.ThrowAwayDrafts throwAwayDrafts) {
+  private DraftView discard(PolicyDraftCommand.DeleteDrafts throwAwayDrafts) {
     List<DraftRow> drafts =
         throwAwayDrafts.drafts().keySet().stream()
             .sorted()
@@ -249,7 +249,7 @@ record DraftCommandHandler(DraftQueries queries) {
     return last;
   }
 
-  private DraftView resume(PolicyDraftCommand.TakeUpDraft takeUpDraft) {
+  private DraftView resume(PolicyDraftCommand.ResumeDraft takeUpDraft) {
     DraftRow draft = requireDraft(takeUpDraft.draft());
     if (draft.state() != State.ASIDE) {
       throw RollbackException.refused(

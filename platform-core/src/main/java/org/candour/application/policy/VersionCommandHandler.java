@@ -46,7 +46,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
 
   /** Executes the command and returns the number of the affected version. */
   int execute(PolicyVersionCommand command) {
-    if (command instanceof PolicyVersionCommand.SendDraft sendDraft) {
+    if (command instanceof PolicyVersionCommand.SubmitDraft sendDraft) {
       return submit(sendDraft);
     }
     if (command instanceof PolicyVersionCommand.ProposeText proposeText) {
@@ -72,7 +72,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
               });
       return returnVersion.version();
     }
-    if (command instanceof PolicyVersionCommand.ConfirmReading confirmReading) {
+    if (command instanceof PolicyVersionCommand.ConfirmInterpretation confirmReading) {
       return confirmInterpretation(confirmReading);
     }
     return withdraw((PolicyVersionCommand.WithdrawVersion) command);
@@ -114,14 +114,14 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
   }
 
   /** Records the confirmation once per interpretation. An earlier confirmation remains valid. */
-  private int confirmInterpretation(PolicyVersionCommand.ConfirmReading confirmReading) {
+  private int confirmInterpretation(PolicyVersionCommand.ConfirmInterpretation confirmReading) {
     Framework current = context.caller().framework();
     Optional<Rule> rule = Optional.ofNullable(current.rules().get(confirmReading.rule()));
     String reading = rule.flatMap(Rule::assumed).orElse("");
     ByteString sentence = SetupTaskState.sentenceHash(rule.map(Rule::text).orElse(""), reading);
     ProvisioningRepository repository = queries.request().repository(ProvisioningRepository.class);
     if (!repository.reviewedSentences(queries.partnership()).contains(sentence)) {
-      write(new PolicyEvent.ReadingConfirmed(confirmReading.rule(), reading));
+      write(new PolicyEvent.InterpretationConfirmed(confirmReading.rule(), reading));
       repository.markReviewed(
           queries.partnership(), sentence, queries.request().person(), context.now());
     }
@@ -157,7 +157,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
             occurrence);
   }
 
-  private int submit(PolicyVersionCommand.SendDraft sendDraft) {
+  private int submit(PolicyVersionCommand.SubmitDraft sendDraft) {
     DraftRow draft =
         queries
             .find(sendDraft.draft())
@@ -256,7 +256,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
             new PolicyText(text, newest.examples()));
     Set<PersonId> writers = queries.writers(draft);
     String hash = ByteString.utf8(text).sha256().hex();
-    write(new PolicyEvent.PolicySent(version, from, hash, writers));
+    write(new PolicyEvent.PolicySubmitted(version, from, hash, writers));
     Framework sent = queries.texts().framework(ByteString.utf8(text));
     RollingUpgrade.requireReadable(sent, context.tx());
     if (context.options().strictness().includes(Strictness.RELEASE_1_2) && !sent.gaps().isEmpty()) {

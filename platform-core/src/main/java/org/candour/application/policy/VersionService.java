@@ -226,7 +226,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
       TenantUser user, PolicyVersionCommand command, CommandOptions options) {
     // examples take seconds, so run them before the transaction; a revision's text is immutable
     List<Reason> refusals = new ArrayList<>();
-    if (command instanceof PolicyVersionCommand.SendDraft sendDraft
+    if (command instanceof PolicyVersionCommand.SubmitDraft sendDraft
         && hasValidDate(user, sendDraft)) {
       new DraftService(runner, queries)
           .text(user, sendDraft.draft(), sendDraft.seen())
@@ -272,7 +272,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Checks the effective date first, which is much cheaper than running the examples. */
-  private boolean hasValidDate(TenantUser user, PolicyVersionCommand.SendDraft sendDraft) {
+  private boolean hasValidDate(TenantUser user, PolicyVersionCommand.SubmitDraft sendDraft) {
     return !sendDraft.from().isBefore(earliestStart(user))
         && queries
             .read(

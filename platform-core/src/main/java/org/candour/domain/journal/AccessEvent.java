@@ -16,11 +16,12 @@ public sealed interface AccessEvent extends JournalEvent {
    * @param contact whether they are the agency's contact, who nominates its other representatives
    */
   @Stored("takes-part")
-  record TakesPart(String agency, PersonId person, boolean contact) implements AccessEvent {}
+  record RepresentativeAdded(String agency, PersonId person, boolean contact)
+      implements AccessEvent {}
 
   /** A person no longer represents an agency in this case. */
   @Stored("takes-part-no-longer")
-  record TakesPartNoLonger(String agency, PersonId person) implements AccessEvent {}
+  record RepresentativeRemoved(String agency, PersonId person) implements AccessEvent {}
 
   /** A person has a conflict of interest and loses access to the case, whatever their roles. */
   @Stored("conflict-declared")
@@ -51,8 +52,8 @@ public sealed interface AccessEvent extends JournalEvent {
 
   /** A person requested access to the case. The reason is a personal value. */
   @Stored("access-asked")
-  record AccessAsked(PersonId person, Map<String, Value> answers) implements AccessEvent {
-    public AccessAsked {
+  record AccessRequested(PersonId person, Map<String, Value> answers) implements AccessEvent {
+    public AccessRequested {
       answers = Map.copyOf(answers);
     }
   }
@@ -61,9 +62,9 @@ public sealed interface AccessEvent extends JournalEvent {
    * Access was granted up to and including this day (Europe/London). No entry records its expiry.
    */
   @Stored("access-given")
-  record AccessGiven(PersonId person, LocalDate until, Map<String, Value> answers)
+  record AccessGranted(PersonId person, LocalDate until, Map<String, Value> answers)
       implements AccessEvent {
-    public AccessGiven {
+    public AccessGranted {
       answers = Map.copyOf(answers);
     }
   }
@@ -83,7 +84,7 @@ public sealed interface AccessEvent extends JournalEvent {
    * @param until the last day of access for a grant; otherwise empty
    */
   @Stored("answer-agreed")
-  record AnswerAgreed(
+  record AccessDecisionApproved(
       PersonId person, Reply act, Optional<LocalDate> until, Map<String, Value> answers)
       implements AccessEvent {
     /** The proposed response to the request. */
@@ -94,7 +95,7 @@ public sealed interface AccessEvent extends JournalEvent {
       END
     }
 
-    public AnswerAgreed {
+    public AccessDecisionApproved {
       until = act == Reply.GIVE ? until : Optional.empty();
       answers = Map.copyOf(answers);
     }
@@ -105,22 +106,22 @@ public sealed interface AccessEvent extends JournalEvent {
      */
     public Optional<JournalEvent> agreedEvent() {
       return switch (act) {
-        case GIVE -> until.map(day -> new AccessGiven(person, day, answers));
+        case GIVE -> until.map(day -> new AccessGranted(person, day, answers));
         case REFUSE -> Optional.of(new AccessRefused(person, answers));
-        case END -> Optional.of(new AccessEnded(person, answers));
+        case END -> Optional.of(new AccessRevoked(person, answers));
       };
     }
 
     /** Returns whether both propose the same response, ignoring the reasons given. */
-    public boolean isSame(AnswerAgreed other) {
+    public boolean isSame(AccessDecisionApproved other) {
       return withAnswers(other.answers()).equals(other);
     }
   }
 
   /** Access was revoked before its last day. */
   @Stored("access-ended")
-  record AccessEnded(PersonId person, Map<String, Value> answers) implements AccessEvent {
-    public AccessEnded {
+  record AccessRevoked(PersonId person, Map<String, Value> answers) implements AccessEvent {
+    public AccessRevoked {
       answers = Map.copyOf(answers);
     }
   }

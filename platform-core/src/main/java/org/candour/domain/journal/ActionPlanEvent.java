@@ -39,7 +39,7 @@ public sealed interface ActionPlanEvent extends JournalEvent {
    * @param step the step it came from; empty if it came from no framework step
    * @param recommendation the recommendation it addresses
    * @param person the assignee; empty if the agency is to choose
-   * @param by the deadline
+   * @param dueOn the deadline
    */
   @Stored("action-agreed")
   record ActionAgreed(
@@ -49,7 +49,7 @@ public sealed interface ActionPlanEvent extends JournalEvent {
       Optional<String> recommendation,
       String agency,
       Optional<PersonId> person,
-      LocalDate by,
+      @Stored("by") LocalDate dueOn,
       Map<String, Value> answers)
       implements ActionPlanEvent, ActionEvent {
     /** The answer key for the action's description. */
@@ -108,7 +108,7 @@ public sealed interface ActionPlanEvent extends JournalEvent {
       String action,
       String agency,
       Optional<PersonId> person,
-      LocalDate by,
+      @Stored("by") LocalDate dueOn,
       Map<String, Value> answers)
       implements ActionPlanEvent, ActionEvent {
     /** The answer key for the reason. */

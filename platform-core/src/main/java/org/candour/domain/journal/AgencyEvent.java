@@ -21,7 +21,7 @@ public sealed interface AgencyEvent extends JournalEvent {
    * A further request was sent to agencies that owe something in a step: with its own deadline,
    * with a message from the business unit (stored as an answer), or as a reminder.
    *
-   * @param by the deadline; empty if unchanged
+   * @param dueOn the deadline; empty if unchanged
    * @param again whether it is a reminder
    */
   @Stored("agencies-asked")
@@ -29,7 +29,7 @@ public sealed interface AgencyEvent extends JournalEvent {
       String review,
       String step,
       Set<String> agencies,
-      Optional<LocalDate> by,
+      @Stored("by") Optional<LocalDate> dueOn,
       boolean again,
       Map<String, Value> answers)
       implements AgencyEvent {

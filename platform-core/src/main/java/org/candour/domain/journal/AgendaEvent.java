@@ -20,7 +20,7 @@ public sealed interface AgendaEvent extends JournalEvent {
 
   /** A person was invited to one item. They can see only that item, until it is concluded. */
   @Stored("invited")
-  record Invited(String meeting, String item, PersonId person) implements AgendaEvent {}
+  record InvitedToItem(String meeting, String item, PersonId person) implements AgendaEvent {}
 
   /** A person's invitation to an item was withdrawn. */
   @Stored("invitation-ended")

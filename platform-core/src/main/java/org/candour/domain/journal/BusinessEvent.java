@@ -178,9 +178,10 @@ public sealed interface BusinessEvent extends JournalEvent {
     }
   }
 
-  /** The question of the entry {@code place} was answered. */
+  /** The question of the entry {@code sequence} was answered. */
   @Stored("question-answered")
-  record QuestionAnswered(String meeting, long place, Map<String, Value> answers)
+  record QuestionAnswered(
+      String meeting, @Stored("place") long sequence, Map<String, Value> answers)
       implements BusinessEvent {
 
     public QuestionAnswered {

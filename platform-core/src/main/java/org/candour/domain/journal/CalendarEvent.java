@@ -19,13 +19,13 @@ public sealed interface CalendarEvent extends JournalEvent {
   /**
    * Closed days became working days again.
    *
-   * @param place the sequence number of the entry that closed them
+   * @param sequence the sequence number of the entry that closed them
    * @param clears whether the change would clear an overdue item
    */
   @Stored("days-opened")
-  record DaysOpened(long place, boolean clears, Map<String, Value> answers)
+  record DaysReopened(@Stored("place") long sequence, boolean clears, Map<String, Value> answers)
       implements CalendarEvent {
-    public DaysOpened {
+    public DaysReopened {
       answers = Map.copyOf(answers);
     }
   }
@@ -33,12 +33,13 @@ public sealed interface CalendarEvent extends JournalEvent {
   /**
    * A second person approved or rejected a pending calendar change.
    *
-   * @param place the sequence number of the pending entry
+   * @param sequence the sequence number of the pending entry
    */
   @Stored("days-answered")
-  record DaysAnswered(long place, boolean agreed, Map<String, Value> answers)
+  record CalendarChangeDecided(
+      @Stored("place") long sequence, boolean agreed, Map<String, Value> answers)
       implements CalendarEvent {
-    public DaysAnswered {
+    public CalendarChangeDecided {
       answers = Map.copyOf(answers);
     }
   }

@@ -13,8 +13,8 @@ public sealed interface CaseMigrationEvent extends JournalEvent {
    * @param reviews the reviews that were open; ended reviews keep the version they ended under
    */
   @Stored("goes-by-version")
-  record GoesByVersion(int version, Set<String> reviews) implements CaseMigrationEvent {
-    public GoesByVersion {
+  record CaseMigrated(int version, Set<String> reviews) implements CaseMigrationEvent {
+    public CaseMigrated {
       reviews = Set.copyOf(reviews);
     }
   }

@@ -115,7 +115,8 @@ public sealed interface CommissionEvent extends JournalEvent {
 
   /** The reviewer was asked in writing for information or a draft. */
   @Stored("reviewer-asked")
-  record ReviewerAsked(String review, Optional<LocalDate> by, Map<String, Value> answers)
+  record ReviewerAsked(
+      String review, @Stored("by") Optional<LocalDate> dueOn, Map<String, Value> answers)
       implements CommissionEvent {
     public ReviewerAsked {
       answers = Map.copyOf(answers);

@@ -68,7 +68,8 @@ public sealed interface ContactEvent extends JournalEvent {
 
   /** Something was promised to a member of the family by a date. */
   @Stored("promise-made")
-  record PromiseMade(String promise, String member, LocalDate by, Map<String, Value> answers)
+  record PromiseMade(
+      String promise, String member, @Stored("by") LocalDate dueOn, Map<String, Value> answers)
       implements ContactEvent {
     public PromiseMade {
       answers = Map.copyOf(answers);

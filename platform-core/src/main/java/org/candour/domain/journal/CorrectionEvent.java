@@ -9,11 +9,11 @@ public sealed interface CorrectionEvent extends JournalEvent {
   /**
    * An earlier entry was corrected.
    *
-   * @param place the sequence number of that entry
+   * @param sequence the sequence number of that entry
    * @param field the answer replaced, {@code happened} for the event time, or {@code withdrawn}
    */
   @Stored("corrected")
-  record Corrected(long place, String field, Map<String, Value> answers)
+  record Corrected(@Stored("place") long sequence, String field, Map<String, Value> answers)
       implements CorrectionEvent {
     /** The field name for a correction of the event time. */
     public static final String HAPPENED = "happened";
@@ -35,10 +35,11 @@ public sealed interface CorrectionEvent extends JournalEvent {
    * A user stated whether the record of a meeting is correct. From the meeting's chair or the
    * business unit, this confirms what a member recorded.
    *
-   * @param place the sequence number of the entry based on the meeting
+   * @param sequence the sequence number of the entry based on the meeting
    */
   @Stored("record-answered")
-  record RecordAnswered(long place, Answer answer, Map<String, Value> answers)
+  record MeetingRecordAnswered(
+      @Stored("place") long sequence, Answer answer, Map<String, Value> answers)
       implements CorrectionEvent {
     /** The user's response. */
     public enum Answer {
@@ -51,7 +52,7 @@ public sealed interface CorrectionEvent extends JournalEvent {
       VOTED_OTHERWISE
     }
 
-    public RecordAnswered {
+    public MeetingRecordAnswered {
       answers = Map.copyOf(answers);
     }
   }

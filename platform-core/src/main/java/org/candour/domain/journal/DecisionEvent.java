@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.domain.storage.Stored;
 
 /** An event about a decision, its endorsement or a disagreement over it. */
@@ -105,12 +105,16 @@ public sealed interface DecisionEvent extends StepEvent {
   /**
    * The question was escalated to the next level.
    *
-   * @param rung the level reached, starting at 1
+   * @param level the level reached, starting at 1
    * @param sitting the sitting at which a body escalated it; empty if there was no meeting
    */
   @Stored("disagreement-escalated")
   record DisagreementEscalated(
-      String review, String step, int rung, Map<String, Value> answers, Optional<Sitting> sitting)
+      String review,
+      String step,
+      @Stored("rung") int level,
+      Map<String, Value> answers,
+      Optional<Sitting> sitting)
       implements DecisionEvent {
     public DisagreementEscalated {
       answers = Map.copyOf(answers);
@@ -163,7 +167,7 @@ public sealed interface DecisionEvent extends StepEvent {
    * @param until the new deadline for an extension; otherwise empty
    */
   @Stored("agreed")
-  record Agreed(
+  record MemberAgreed(
       String review,
       String step,
       Act act,
@@ -179,13 +183,13 @@ public sealed interface DecisionEvent extends StepEvent {
       DECIDE
     }
 
-    public Agreed {
+    public MemberAgreed {
       answers = Map.copyOf(answers);
     }
 
     /** Creates a member's approval of this endorsement. */
-    public static Agreed to(EndorsementGiven endorsementGiven) {
-      return new Agreed(
+    public static MemberAgreed to(EndorsementGiven endorsementGiven) {
+      return new MemberAgreed(
           endorsementGiven.review(),
           endorsementGiven.step(),
           Act.ENDORSE,
@@ -195,8 +199,8 @@ public sealed interface DecisionEvent extends StepEvent {
     }
 
     /** Creates a member's approval of this extension. */
-    public static Agreed to(Extended extended) {
-      return new Agreed(
+    public static MemberAgreed to(DeadlineExtended extended) {
+      return new MemberAgreed(
           extended.review(),
           extended.step(),
           Act.EXTEND,
@@ -206,8 +210,8 @@ public sealed interface DecisionEvent extends StepEvent {
     }
 
     /** Creates a member's approval of this settlement. */
-    public static Agreed to(DisagreementSettled disagreementSettled) {
-      return new Agreed(
+    public static MemberAgreed to(DisagreementSettled disagreementSettled) {
+      return new MemberAgreed(
           disagreementSettled.review(),
           disagreementSettled.step(),
           Act.SETTLE,
@@ -226,7 +230,7 @@ public sealed interface DecisionEvent extends StepEvent {
             Optional.of(
                 new DecisionMade(review, step, to, answers, Optional.empty(), Optional.empty()));
         case ENDORSE -> Optional.of(new EndorsementGiven(review, step, to, answers));
-        case EXTEND -> until.map(day -> new Extended(review, step, to, day, answers));
+        case EXTEND -> until.map(day -> new DeadlineExtended(review, step, to, day, answers));
         case SETTLE ->
             Optional.of(
                 new DisagreementSettled(

@@ -19,12 +19,12 @@ public sealed interface MeetingEvent extends JournalEvent {
 
   /** A meeting was rescheduled. */
   @Stored("meeting-moved")
-  record MeetingMoved(String meeting, EventTime startsAt) implements MeetingEvent {}
+  record MeetingRescheduled(String meeting, EventTime startsAt) implements MeetingEvent {}
 
   /** A meeting was cancelled. */
   @Stored("meeting-called-off")
-  record MeetingCalledOff(String meeting, Map<String, Value> answers) implements MeetingEvent {
-    public MeetingCalledOff {
+  record MeetingCancelled(String meeting, Map<String, Value> answers) implements MeetingEvent {
+    public MeetingCancelled {
       answers = Map.copyOf(answers);
     }
   }
@@ -34,7 +34,7 @@ public sealed interface MeetingEvent extends JournalEvent {
    * "not known" means that there is none.
    */
   @Stored("meeting-linked")
-  record MeetingLinked(String meeting, Map<String, Value> answers) implements MeetingEvent {
+  record MeetingDetailsSet(String meeting, Map<String, Value> answers) implements MeetingEvent {
     /** The answer key for the URL. */
     public static final String LINK = "link";
 
@@ -44,7 +44,7 @@ public sealed interface MeetingEvent extends JournalEvent {
     /** The answer key for the length in minutes. */
     public static final String MINUTES = "minutes";
 
-    public MeetingLinked {
+    public MeetingDetailsSet {
       answers = Map.copyOf(answers);
     }
   }
@@ -55,7 +55,8 @@ public sealed interface MeetingEvent extends JournalEvent {
    * @param deputy the person attending in their place
    */
   @Stored("meeting-answered")
-  record MeetingAnswered(String meeting, PersonId person, boolean comes, Optional<PersonId> deputy)
+  record MeetingInvitationAnswered(
+      String meeting, PersonId person, boolean comes, Optional<PersonId> deputy)
       implements MeetingEvent {}
 
   /** A file was attached to a meeting. */

@@ -24,12 +24,16 @@ public sealed interface MinutesEvent extends JournalEvent {
   /**
    * The chair confirmed the minutes or returned them with a comment.
    *
-   * @param place the sequence number of the entry that sent them
+   * @param sequence the sequence number of the entry that sent them
    * @param hash that entry's hash, in hex
    */
   @Stored("minutes-answered")
   record MinutesAnswered(
-      String meeting, long place, String hash, boolean confirmed, Map<String, Value> answers)
+      String meeting,
+      @Stored("place") long sequence,
+      String hash,
+      boolean confirmed,
+      Map<String, Value> answers)
       implements MinutesEvent {
     /** The answer key for the comment. */
     public static final String REASON = "reason";

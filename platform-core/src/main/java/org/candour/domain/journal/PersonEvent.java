@@ -30,7 +30,7 @@ public sealed interface PersonEvent extends JournalEvent {
    * answers, so they are stored outside the journal.
    */
   @Stored("how-to-reach")
-  record HowToReach(PersonId person, Map<String, Value> answers) implements PersonEvent {
+  record ContactDetailsSet(PersonId person, Map<String, Value> answers) implements PersonEvent {
     /** The answer key for the telephone number. */
     public static final String TELEPHONE = "telephone";
 
@@ -43,7 +43,7 @@ public sealed interface PersonEvent extends JournalEvent {
     /** The answer key for the last day of cover. */
     public static final String COVERED_UNTIL = "covered-until";
 
-    public HowToReach {
+    public ContactDetailsSet {
       answers = Map.copyOf(answers);
     }
   }

@@ -17,9 +17,9 @@ public sealed interface PolicyEvent extends JournalEvent {
    * @param writers all authors of the draft, none of whom may approve it
    */
   @Stored("policy-sent")
-  record PolicySent(int version, LocalDate from, String text, Set<PersonId> writers)
+  record PolicySubmitted(int version, LocalDate from, String text, Set<PersonId> writers)
       implements PolicyEvent {
-    public PolicySent {
+    public PolicySubmitted {
       writers = Set.copyOf(writers);
     }
   }
@@ -55,5 +55,5 @@ public sealed interface PolicyEvent extends JournalEvent {
    * @param reading the interpretation, as worded in the policy on that day
    */
   @Stored("reading-confirmed")
-  record ReadingConfirmed(String rule, String reading) implements PolicyEvent {}
+  record InterpretationConfirmed(String rule, String reading) implements PolicyEvent {}
 }

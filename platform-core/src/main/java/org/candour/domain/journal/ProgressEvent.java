@@ -74,7 +74,7 @@ public sealed interface ProgressEvent extends StepEvent {
 
   /** A meeting was scheduled to make a decision. The date may be in the future. */
   @Stored("sitting-planned")
-  record SittingPlanned(
+  record DecisionScheduled(
       String review,
       String step,
       String body,
@@ -83,7 +83,7 @@ public sealed interface ProgressEvent extends StepEvent {
       EventTime on,
       Map<String, Value> answers)
       implements ProgressEvent {
-    public SittingPlanned {
+    public DecisionScheduled {
       answers = Map.copyOf(answers);
     }
   }
@@ -97,20 +97,20 @@ public sealed interface ProgressEvent extends StepEvent {
 
   /** A date was planned for a step, possibly in the future. The latest plan applies. */
   @Stored("day-planned")
-  record DayPlanned(String review, String step, EventTime on) implements ProgressEvent {}
+  record StepDatePlanned(String review, String step, EventTime on) implements ProgressEvent {}
 
   /** A deadline was extended to the end of this day. */
   @Stored("extended")
-  record Extended(
+  record DeadlineExtended(
       String review, String step, String rule, LocalDate until, Map<String, Value> answers)
       implements ProgressEvent {
-    public Extended {
+    public DeadlineExtended {
       answers = Map.copyOf(answers);
     }
   }
 
   /** A meeting scheduled for this decision will no longer take it, which cancels the plan. */
   @Stored("sitting-called-off")
-  record SittingCalledOff(String review, String step, String body, String meeting, String item)
+  record DecisionUnscheduled(String review, String step, String body, String meeting, String item)
       implements ProgressEvent {}
 }

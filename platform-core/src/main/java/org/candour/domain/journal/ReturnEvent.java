@@ -25,10 +25,10 @@ public sealed interface ReturnEvent extends StepEvent {
 
   /** The agency asked for a later due date. */
   @Stored("more-time-asked")
-  record MoreTimeAsked(
+  record MoreTimeRequested(
       String review, String step, String agency, LocalDate until, Map<String, Value> answers)
       implements ReturnEvent {
-    public MoreTimeAsked {
+    public MoreTimeRequested {
       answers = Map.copyOf(answers);
     }
   }
@@ -50,14 +50,14 @@ public sealed interface ReturnEvent extends StepEvent {
    * The business unit answered a request for more time or a proposed colleague. What it agreed to
    * is recorded by entries of its own.
    *
-   * @param place the sequence number of the proposal
+   * @param sequence the sequence number of the proposal
    */
   @Stored("return-proposal-answered")
   record ReturnProposalAnswered(
       String review,
       String step,
       String agency,
-      long place,
+      @Stored("place") long sequence,
       boolean agreed,
       Map<String, Value> answers)
       implements ReturnEvent {

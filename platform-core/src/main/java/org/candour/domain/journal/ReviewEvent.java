@@ -44,8 +44,8 @@ public sealed interface ReviewEvent extends JournalEvent {
    * @param instead the reference of the case that it duplicates, if any
    */
   @Stored("case-set-aside")
-  record CaseSetAside(Optional<String> instead, Map<String, Value> answers) implements ReviewEvent {
-    public CaseSetAside {
+  record CaseVoided(Optional<String> instead, Map<String, Value> answers) implements ReviewEvent {
+    public CaseVoided {
       answers = Map.copyOf(answers);
     }
   }
@@ -56,9 +56,9 @@ public sealed interface ReviewEvent extends JournalEvent {
    * @param instead the review that replaces it; empty if it was opened by mistake
    */
   @Stored("review-set-aside")
-  record ReviewSetAside(String review, Optional<String> instead, Map<String, Value> answers)
+  record ReviewEndedEarly(String review, Optional<String> instead, Map<String, Value> answers)
       implements ReviewEvent {
-    public ReviewSetAside {
+    public ReviewEndedEarly {
       answers = Map.copyOf(answers);
     }
   }

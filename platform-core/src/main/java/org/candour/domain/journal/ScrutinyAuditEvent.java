@@ -150,5 +150,5 @@ public sealed interface ScrutinyAuditEvent extends JournalEvent {
 
   /** The diary entry with this sequence number was removed or replaced. */
   @Stored("diary-entry-removed")
-  record DiaryEntryRemoved(long place) implements ScrutinyAuditEvent {}
+  record DiaryEntryRemoved(@Stored("place") long sequence) implements ScrutinyAuditEvent {}
 }

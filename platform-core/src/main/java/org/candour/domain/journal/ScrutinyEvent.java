@@ -33,10 +33,11 @@ public sealed interface ScrutinyEvent extends JournalEvent {
   /**
    * A scrutineer's challenge was answered.
    *
-   * @param place the sequence number of the challenge
+   * @param sequence the sequence number of the challenge
    */
   @Stored("challenge-answered")
-  record ChallengeAnswered(long place, Map<String, Value> answers) implements ScrutinyEvent {
+  record ChallengeAnswered(@Stored("place") long sequence, Map<String, Value> answers)
+      implements ScrutinyEvent {
     public ChallengeAnswered {
       answers = Map.copyOf(answers);
     }

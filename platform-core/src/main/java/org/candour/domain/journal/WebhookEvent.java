@@ -8,14 +8,18 @@ public sealed interface WebhookEvent extends JournalEvent {
   /**
    * A webhook for case changes was switched on or off.
    *
-   * @param callback the webhook's id
+   * @param webhook the webhook's id
    * @param server its host name
    * @param kinds the changes it subscribes to, as {@link ChangeKind} codes
    */
   @Stored("program-told")
-  record ProgramTold(String callback, String server, Set<String> kinds, boolean told)
+  record WebhookSwitched(
+      @Stored("callback") String webhook,
+      String server,
+      Set<String> kinds,
+      @Stored("told") boolean enabled)
       implements WebhookEvent {
-    public ProgramTold {
+    public WebhookSwitched {
       kinds = Set.copyOf(kinds);
     }
   }

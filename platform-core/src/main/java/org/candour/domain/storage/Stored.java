@@ -10,7 +10,8 @@ import java.lang.annotation.Target;
  * record without this annotation fails.
  *
  * <p>A stored name never changes. A component is stored under its Java name, so when you rename
- * one, annotate it with the old name.
+ * one, annotate it with the old name. The API publishes an event and its components under the same
+ * names.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.RECORD_COMPONENT})

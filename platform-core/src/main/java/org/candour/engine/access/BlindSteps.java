@@ -155,7 +155,7 @@ record BlindSteps(CaseReader reader, Assessment whole) {
         return isHidden(asked.review(), Optional.of(asked.step()));
       }
       if (event instanceof ChallengeAnswered answer) {
-        return sequences.contains(answer.place());
+        return sequences.contains(answer.sequence());
       }
       Optional<ReviewStepKey> step =
           event instanceof FileAttached file ? file.of() : ReviewStepKey.from(event);

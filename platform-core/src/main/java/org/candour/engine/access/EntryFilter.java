@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
-import org.candour.domain.journal.AccessEvent.TakesPart;
-import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
+import org.candour.domain.journal.AccessEvent.RepresentativeAdded;
+import org.candour.domain.journal.AccessEvent.RepresentativeRemoved;
 import org.candour.domain.journal.ActionEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
@@ -23,7 +23,7 @@ import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.FurtherReferralEvent;
@@ -380,7 +380,8 @@ final class EntryFilter {
   private Disclosure amendment(JournalEvent event) {
     Disclosure amended =
         ReviewJournalIndex.targetEntry(event).map(disclosed::get).orElse(Disclosure.HIDDEN);
-    boolean restricted = event instanceof RecordAnswered && !reader.reads(ReviewType.OF_CASE);
+    boolean restricted =
+        event instanceof MeetingRecordAnswered && !reader.reads(ReviewType.OF_CASE);
     return restricted && amended == Disclosure.WHOLE ? Disclosure.REDACTED : amended;
   }
 
@@ -405,7 +406,9 @@ final class EntryFilter {
       return Set.of(joined.agency());
     }
     return Set.of(
-        event instanceof TakesPart part ? part.agency() : ((TakesPartNoLonger) event).agency());
+        event instanceof RepresentativeAdded part
+            ? part.agency()
+            : ((RepresentativeRemoved) event).agency());
   }
 
   private JournalEntry redacted(JournalEntry entry) {
@@ -426,7 +429,7 @@ final class EntryFilter {
           asked.review(),
           asked.step(),
           only(asked.agencies(), reader::represents),
-          asked.by(),
+          asked.dueOn(),
           asked.again(),
           message);
     }

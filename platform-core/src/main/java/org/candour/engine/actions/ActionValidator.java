@@ -177,7 +177,7 @@ public record ActionValidator(
       validateOwner(actionAgreed.agency(), actionAgreed.person());
     }
     if (!actionAgreed.answers().containsKey(ActionAgreed.IMPORTED)) {
-      validateDueDate(actionAgreed.by());
+      validateDueDate(actionAgreed.dueOn());
     }
   }
 
@@ -189,7 +189,7 @@ public record ActionValidator(
     }
     if (actionChanged.agency().equals(action.agency())
         && actionChanged.person().equals(action.person())
-        && actionChanged.by().equals(action.by())) {
+        && actionChanged.dueOn().equals(action.by())) {
       result.addViolation(
           Reason.input("by", "The action already has this owner and due date.")
               .withRemedy("Change the owner or the due date."));
@@ -202,8 +202,8 @@ public record ActionValidator(
     if (!staysShared) {
       validateOwner(actionChanged.agency(), actionChanged.person());
     }
-    if (!actionChanged.by().equals(action.by())) {
-      validateDueDate(actionChanged.by());
+    if (!actionChanged.dueOn().equals(action.by())) {
+      validateDueDate(actionChanged.dueOn());
     }
   }
 

@@ -108,7 +108,7 @@ public record ActionStatus(
         actionAgreed.recommendation(),
         actionAgreed.agency(),
         actionAgreed.person(),
-        DueDates.of(actionAgreed.by()),
+        DueDates.of(actionAgreed.dueOn()),
         Optional.empty(),
         Optional.ofNullable(actionAgreed.answers().get(ActionAgreed.OWNERS)),
         actionAgreed.answers().getOrDefault(ActionAgreed.TEXT, new Value.NotKnown()),
@@ -139,8 +139,8 @@ public record ActionStatus(
         recommendation,
         actionChanged.agency(),
         actionChanged.person(),
-        dates.movedTo(actionChanged.by(), on),
-        actionChanged.by().equals(by())
+        dates.movedTo(actionChanged.dueOn(), on),
+        actionChanged.dueOn().equals(by())
             ? movedBecause
             : Optional.ofNullable(actionChanged.answers().get(ActionChanged.REASON)),
         sharedBy.filter(owners -> actionChanged.agency().isEmpty()),

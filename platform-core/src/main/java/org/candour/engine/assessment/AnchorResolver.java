@@ -90,7 +90,7 @@ record AnchorResolver(
         .journal()
         .active()
         .filter(known -> Disagreement.in(known.event()).isEmpty()) // a proposal sets no date
-        .filter(known -> !(known.event() instanceof DecisionEvent.Agreed))
+        .filter(known -> !(known.event() instanceof DecisionEvent.MemberAgreed))
         .filter(
             known ->
                 known.sequence() == review.opening().sequence()

@@ -12,7 +12,7 @@ import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -254,9 +254,9 @@ public record Assessment(
    * Whether another meeting decided an agenda item after it was listed and before its own began.
    */
   public boolean decidedBefore(EventTime meeting, String item, Journal journal) {
-    SittingPlanned listed = null;
+    DecisionScheduled listed = null;
     for (KnownEntry known : journal.active().toList()) {
-      if (known.event() instanceof SittingPlanned planned && planned.item().equals(item)) {
+      if (known.event() instanceof DecisionScheduled planned && planned.item().equals(item)) {
         listed = planned;
       } else if (listed != null
           && known.latest().isBefore(meeting.start())
@@ -267,7 +267,7 @@ public record Assessment(
     return false;
   }
 
-  private boolean decides(JournalEvent event, SittingPlanned listed) {
+  private boolean decides(JournalEvent event, DecisionScheduled listed) {
     Optional<Step> step = stepDefinition(listed.review(), listed.step());
     return ReviewStepKey.from(event).equals(ReviewStepKey.from(listed))
         && event.basedOnSitting().filter(at -> !at.meeting().equals(listed.meeting())).isPresent()

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.journal.ReviewEvent.CaseSetAside;
+import org.candour.domain.journal.ReviewEvent.CaseVoided;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.validation.KnownEntry;
@@ -23,7 +23,7 @@ public record CaseClosure(
   /** Reads the marker from the journal. Empty if there is none or it was withdrawn. */
   public static Optional<CaseClosure> in(CaseJournalIndex index) {
     return Stream.concat(
-            index.journal().activeEntries(CaseSetAside.class),
+            index.journal().activeEntries(CaseVoided.class),
             index.journal().activeEntries(ReviewEvent.CasePassedOn.class))
         .max(Comparator.comparingLong(KnownEntry::sequence))
         .map(CaseClosure::of);
@@ -33,7 +33,7 @@ public record CaseClosure(
     return new CaseClosure(
         known.sequence(),
         known.happened(),
-        known.event() instanceof CaseSetAside mistake ? mistake.instead() : Optional.empty(),
+        known.event() instanceof CaseVoided mistake ? mistake.instead() : Optional.empty(),
         known.event() instanceof ReviewEvent.CasePassedOn passed
             ? Optional.of(passed.agreed())
             : Optional.empty());

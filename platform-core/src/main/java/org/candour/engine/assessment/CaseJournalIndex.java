@@ -14,7 +14,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.FrameworkHistory;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -131,7 +131,7 @@ public final class CaseJournalIndex {
         caseDuties = caseDuties.map(reviewJournalIndex -> reviewJournalIndex.referred(known));
       }
       reviews.put(opened.review(), new ReviewJournalIndex(known, opened));
-    } else if (event instanceof GoesByVersion version) {
+    } else if (event instanceof CaseMigrated version) {
       caseDuties.ifPresent(
           reviewJournalIndex -> reviewJournalIndex.migrateTo(version.version(), known));
       version

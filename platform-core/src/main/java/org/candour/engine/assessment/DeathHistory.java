@@ -90,7 +90,7 @@ public final class DeathHistory {
             entry ->
                 entry.sequence() == place
                     || (entry.event() instanceof CorrectionEvent.Corrected correction
-                        && correction.place() == place
+                        && correction.sequence() == place
                         && correction.field().equals(question.id())))
         .reduce((earlier, later) -> later)
         .filter(index.deaths()::diedSince)

@@ -48,7 +48,7 @@ record DecisionStatusReader(
             .orElse(raised);
     int level =
         at.event() instanceof DisagreementEscalated disagreementEscalated
-            ? disagreementEscalated.rung()
+            ? disagreementEscalated.level()
             : 1;
     return step.escalationPath()
         .map(escalationPaths::get)

@@ -244,7 +244,7 @@ public final class RestrictedContent {
       ReturnEvent.ReturnRestricted restriction,
       Map<Long, ReturnEvent.ReturnRestricted> known) {
     if (event instanceof CorrectionEvent.Corrected corrected) {
-      return restriction.equals(known.get(corrected.place()))
+      return restriction.equals(known.get(corrected.sequence()))
           && restriction.questions().contains(corrected.field());
     }
     return !restriction.questions().isEmpty()

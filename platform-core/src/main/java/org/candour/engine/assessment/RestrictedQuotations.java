@@ -211,7 +211,7 @@ final class RestrictedQuotations {
     return journal.find(answer.place()).map(KnownEntry::event).orElse(null)
                 instanceof CorrectionEvent.Corrected correction
             && correction.field().equals(answer.field())
-        ? new AnswerKey(correction.place(), answer.field())
+        ? new AnswerKey(correction.sequence(), answer.field())
         : answer;
   }
 

@@ -33,7 +33,7 @@ public record ReturnProposal(
   /** Returns a return's latest proposal of each kind, which replaces any before it. */
   public static List<ReturnProposal> latest(AgencyReturn of, Journal journal) {
     List<KnownEntry> entries = of.entries(journal).toList();
-    return Stream.of(ReturnEvent.MoreTimeAsked.class, ReturnEvent.ColleagueProposed.class)
+    return Stream.of(ReturnEvent.MoreTimeRequested.class, ReturnEvent.ColleagueProposed.class)
         .flatMap(
             kind ->
                 entries.stream()
@@ -50,7 +50,7 @@ public record ReturnProposal(
         .map(KnownEntry::event)
         .filter(ReturnEvent.ReturnProposalAnswered.class::isInstance)
         .map(ReturnEvent.ReturnProposalAnswered.class::cast)
-        .filter(answered -> answered.place() == proposal.sequence())
+        .filter(answered -> answered.sequence() == proposal.sequence())
         .findFirst();
   }
 
@@ -80,7 +80,7 @@ public record ReturnProposal(
 
   /** Returns the date asked for; empty if it proposes a colleague. */
   public Optional<LocalDate> until() {
-    return event() instanceof ReturnEvent.MoreTimeAsked asked
+    return event() instanceof ReturnEvent.MoreTimeRequested asked
         ? Optional.of(asked.until())
         : Optional.empty();
   }

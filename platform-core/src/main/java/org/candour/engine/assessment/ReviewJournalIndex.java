@@ -19,16 +19,16 @@ import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent.DayPlanned;
-import org.candour.domain.journal.ProgressEvent.Extended;
-import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
-import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
+import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
+import org.candour.domain.journal.ProgressEvent.DecisionUnscheduled;
+import org.candour.domain.journal.ProgressEvent.StepDatePlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
@@ -128,10 +128,10 @@ public final class ReviewJournalIndex {
   /** Returns the sequence number of the entry that an event corrects or responds to, if any. */
   public static Optional<Long> targetEntry(JournalEvent event) {
     if (event instanceof Corrected corrected) {
-      return Optional.of(corrected.place());
+      return Optional.of(corrected.sequence());
     }
-    return event instanceof RecordAnswered recordAnswered
-        ? Optional.of(recordAnswered.place())
+    return event instanceof MeetingRecordAnswered recordAnswered
+        ? Optional.of(recordAnswered.sequence())
         : Optional.empty();
   }
 
@@ -189,7 +189,7 @@ public final class ReviewJournalIndex {
                     .map(
                         key ->
                             known.sequence() > since.getOrDefault(key.step(), 0L)
-                                || (known.event() instanceof Extended
+                                || (known.event() instanceof DeadlineExtended
                                     && left.deferred.containsKey(key.step())))
                     .orElse(true))
         .forEach(left::add);
@@ -202,7 +202,7 @@ public final class ReviewJournalIndex {
   private ReviewJournalIndex extendedSince(long sequence, ReviewType type) {
     ReviewJournalIndex earlier = before(sequence).reopened(type);
     all.stream()
-        .filter(known -> known.sequence() > sequence && known.event() instanceof Extended)
+        .filter(known -> known.sequence() > sequence && known.event() instanceof DeadlineExtended)
         .forEach(earlier::add);
     return earlier;
   }
@@ -303,7 +303,7 @@ public final class ReviewJournalIndex {
       named.agencies().forEach(agency -> namedOn.putIfAbsent(agency, known.happened().day()));
     } else if (known.event() instanceof AgenciesAsked asked) {
       asked
-          .by()
+          .dueOn()
           .ifPresent(
               day ->
                   asked
@@ -313,7 +313,7 @@ public final class ReviewJournalIndex {
                               individualDeadlines
                                   .computeIfAbsent(key(asked.step(), a), key -> new ArrayList<>())
                                   .add(Map.entry(known, day))));
-    } else if (known.event() instanceof Extended extended) {
+    } else if (known.event() instanceof DeadlineExtended extended) {
       extensions
           .computeIfAbsent(key(extended.step(), extended.rule()), key -> new TreeMap<>())
           .put(known.sequence(), extended.until());
@@ -480,27 +480,27 @@ public final class ReviewJournalIndex {
   /** Returns the entry that first put a step on the agenda of a meeting that is not cancelled. */
   Optional<KnownEntry> firstBooking(String step) {
     return of(step).stream()
-        .filter(k -> k.event() instanceof SittingPlanned && !isCalledOff(k))
+        .filter(k -> k.event() instanceof DecisionScheduled && !isCalledOff(k))
         .findFirst();
   }
 
   /** Returns whether the entry schedules a meeting that was later cancelled. */
   private boolean isCalledOff(KnownEntry known) {
-    return known.event() instanceof SittingPlanned sittingPlanned
+    return known.event() instanceof DecisionScheduled sittingPlanned
         && of(sittingPlanned.step()).stream()
             .filter(later -> later.sequence() > known.sequence())
             .anyMatch(
                 later ->
-                    later.event() instanceof SittingCalledOff off
+                    later.event() instanceof DecisionUnscheduled off
                         && off.meeting().equals(sittingPlanned.meeting())
                         && off.item().equals(sittingPlanned.item()));
   }
 
   private static Optional<Planned> plan(KnownEntry known) {
-    if (known.event() instanceof DayPlanned dayPlanned) {
+    if (known.event() instanceof StepDatePlanned dayPlanned) {
       return Optional.of(new Planned(dayPlanned.on(), known.sequence()));
     }
-    return known.event() instanceof SittingPlanned sittingPlanned
+    return known.event() instanceof DecisionScheduled sittingPlanned
         ? Optional.of(new Planned(sittingPlanned.on(), known.sequence()))
         : Optional.empty();
   }
@@ -523,7 +523,7 @@ public final class ReviewJournalIndex {
         .sorted(Comparator.comparing(KnownEntry::sequence))
         .forEach(
             k -> {
-              if (k.event() instanceof SittingPlanned sittingPlanned
+              if (k.event() instanceof DecisionScheduled sittingPlanned
                   && sittingPlanned.body().equals(body)
                   && !isCalledOff(k)) {
                 last.put(sittingPlanned.meeting(), new Planned(sittingPlanned.on(), k.sequence()));

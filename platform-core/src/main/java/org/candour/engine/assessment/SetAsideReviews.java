@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.journal.ReviewEvent.ReviewSetAside;
+import org.candour.domain.journal.ReviewEvent.ReviewEndedEarly;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -19,15 +19,15 @@ public record SetAsideReviews(Map<String, KnownEntry> entries) {
   public static SetAsideReviews in(Journal journal) {
     Map<String, KnownEntry> entries = new HashMap<>();
     journal
-        .activeEntries(ReviewSetAside.class)
+        .activeEntries(ReviewEndedEarly.class)
         .sorted(Comparator.comparing(entry -> event(entry).instead().isPresent()))
         .filter(entry -> event(entry).instead().filter(entries::containsKey).isEmpty())
         .forEachOrdered(entry -> entries.put(event(entry).review(), entry));
     return new SetAsideReviews(entries);
   }
 
-  private static ReviewSetAside event(KnownEntry entry) {
-    return (ReviewSetAside) entry.event();
+  private static ReviewEndedEarly event(KnownEntry entry) {
+    return (ReviewEndedEarly) entry.event();
   }
 
   public boolean isMistake(String review) {

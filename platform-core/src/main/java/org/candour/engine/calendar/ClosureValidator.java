@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.CalendarEvent.DaysAnswered;
+import org.candour.domain.journal.CalendarEvent.CalendarChangeDecided;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
-import org.candour.domain.journal.CalendarEvent.DaysOpened;
+import org.candour.domain.journal.CalendarEvent.DaysReopened;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -56,10 +56,10 @@ public record ClosureValidator(
     }
     if (event instanceof DaysClosed daysClosed) {
       validateClosure(daysClosed, result);
-    } else if (event instanceof DaysOpened daysOpened) {
+    } else if (event instanceof DaysReopened daysOpened) {
       validateReopening(daysOpened, result);
     } else {
-      validateResponse((DaysAnswered) event, result);
+      validateResponse((CalendarChangeDecided) event, result);
     }
   }
 
@@ -157,8 +157,8 @@ public record ClosureValidator(
             + " is already a non-working day.";
   }
 
-  private void validateReopening(DaysOpened daysOpened, ValidationResult result) {
-    Optional<Closure> closure = closures.at(daysOpened.place());
+  private void validateReopening(DaysReopened daysOpened, ValidationResult result) {
+    Optional<Closure> closure = closures.at(daysOpened.sequence());
     result.addViolation(
         closure
             .map(ClosureValidator::mayOpen)
@@ -199,8 +199,8 @@ public record ClosureValidator(
     }
   }
 
-  private void validateResponse(DaysAnswered daysAnswered, ValidationResult result) {
-    Optional<Closure> closure = closures.awaitingApprovalAt(daysAnswered.place());
+  private void validateResponse(CalendarChangeDecided daysAnswered, ValidationResult result) {
+    Optional<Closure> closure = closures.awaitingApprovalAt(daysAnswered.sequence());
     if (closure.isEmpty()) {
       result.addViolation(
           Reason.integrity("place", "This change is not awaiting approval.")

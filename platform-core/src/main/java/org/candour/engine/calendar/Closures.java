@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.journal.CalendarEvent.DaysAnswered;
+import org.candour.domain.journal.CalendarEvent.CalendarChangeDecided;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
-import org.candour.domain.journal.CalendarEvent.DaysOpened;
+import org.candour.domain.journal.CalendarEvent.DaysReopened;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.calendar.Closure.State;
 
@@ -30,22 +30,22 @@ public record Closures(List<Closure> all) {
             entry.effective()
                 ? new Closure(entry, State.CLOSED, Optional.empty())
                 : new Closure(entry, State.TO_CLOSE, Optional.of(entry)));
-      } else if (entry.event() instanceof DaysOpened daysOpened) {
+      } else if (entry.event() instanceof DaysReopened daysOpened) {
         bySequence.computeIfPresent(
-            daysOpened.place(),
+            daysOpened.sequence(),
             (sequence, closure) ->
                 entry.effective()
                     ? closure.withState(State.OPEN, Optional.empty())
                     : closure.withState(State.TO_OPEN, Optional.of(entry)));
-      } else if (entry.event() instanceof DaysAnswered daysAnswered) {
+      } else if (entry.event() instanceof CalendarChangeDecided daysAnswered) {
         bySequence.replaceAll((sequence, closure) -> answered(closure, daysAnswered));
       }
     }
     return new Closures(new ArrayList<>(bySequence.values()));
   }
 
-  private static Closure answered(Closure closure, DaysAnswered daysAnswered) {
-    if (closure.asked().filter(entry -> entry.sequence() == daysAnswered.place()).isEmpty()) {
+  private static Closure answered(Closure closure, CalendarChangeDecided daysAnswered) {
+    if (closure.asked().filter(entry -> entry.sequence() == daysAnswered.sequence()).isEmpty()) {
       return closure;
     }
     boolean closed = (closure.state() == State.TO_CLOSE) == daysAnswered.agreed();

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.pathway.ReviewType;
@@ -29,8 +29,8 @@ import org.candour.engine.assessment.StepStatus;
 public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
 
   /** Returns the event that records the migration. */
-  public GoesByVersion entry() {
-    return new GoesByVersion(to.version(), ids(open()));
+  public CaseMigrated entry() {
+    return new CaseMigrated(to.version(), ids(open()));
   }
 
   private static Set<String> ids(Stream<ReviewStatus> reviews) {
@@ -105,7 +105,7 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
   }
 
   private static Optional<Integer> version(JournalEntry entry) {
-    if (entry.event() instanceof GoesByVersion version) {
+    if (entry.event() instanceof CaseMigrated version) {
       return Optional.of(version.version());
     }
     return entry.event() instanceof CaseOpened

@@ -2,7 +2,7 @@ package org.candour.engine.casemigration;
 
 import java.util.Set;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
@@ -20,7 +20,7 @@ public final class CaseMigrationValidator {
    * @param isBusinessUnit whether the caller is in the business unit
    */
   public static void validate(
-      GoesByVersion version,
+      CaseMigrated version,
       CaseFile caseFile,
       Assessment assessment,
       Framework today,

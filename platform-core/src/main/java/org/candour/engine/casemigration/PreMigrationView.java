@@ -2,7 +2,7 @@ package org.candour.engine.casemigration;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.time.EventTime;
@@ -39,7 +39,7 @@ public final class PreMigrationView {
             .map(
                 entry ->
                     entry.sequence() >= migration
-                            && (entry.event() instanceof GoesByVersion
+                            && (entry.event() instanceof CaseMigrated
                                 || ReviewJournalIndex.reviewOf(entry.event()).isPresent())
                         ? ineffective(entry)
                         : entry)
@@ -47,7 +47,7 @@ public final class PreMigrationView {
   }
 
   private static boolean isLater(JournalEntry entry, EventTime happened) {
-    return entry.event() instanceof GoesByVersion
+    return entry.event() instanceof CaseMigrated
         && entry.metadata().happened().start().isAfter(happened.start());
   }
 

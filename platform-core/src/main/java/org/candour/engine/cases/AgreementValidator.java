@@ -2,12 +2,12 @@ package org.candour.engine.cases;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
@@ -20,13 +20,13 @@ import org.candour.engine.validation.ValidationResult;
 
 /** Validates one member's agreement to an act of their body. */
 record AgreementValidator(
-    Agreed agreement,
+    MemberAgreed agreement,
     StepStatus status,
     CaseContext context,
     CaseFile caseFile,
     ValidationResult result) {
   static void validate(
-      Agreed agreed, CaseContext context, CaseFile caseFile, ValidationResult result) {
+      MemberAgreed agreed, CaseContext context, CaseFile caseFile, ValidationResult result) {
     context
         .review(agreed.review(), result)
         .flatMap(r -> context.step(r, agreed.step(), Step.class, result))
@@ -63,7 +63,7 @@ record AgreementValidator(
         status
             .escalationPosition()
             .flatMap(position -> position.settles(context.assessment().facts()));
-    if (bodyName.isEmpty() && agreement.act() == Agreed.Act.SETTLE && settler.isPresent()) {
+    if (bodyName.isEmpty() && agreement.act() == MemberAgreed.Act.SETTLE && settler.isPresent()) {
       return Reason.integrity(
               "act",
               "With these case details, "
@@ -112,7 +112,7 @@ record AgreementValidator(
       EndorsementValidator.checkPreconditions(endorsement, status, context, result);
     } else if (event.get() instanceof DecisionMade decision) {
       DecisionValidator.checkPreconditions(decision, status, context, caseFile, result);
-    } else if (event.get() instanceof Extended extended) {
+    } else if (event.get() instanceof DeadlineExtended extended) {
       ExtensionValidator.checkPreconditions(extended, status, context, caseFile, result);
     } else {
       new SettlementValidator((DisagreementSettled) event.get(), status, context, result)
@@ -124,7 +124,7 @@ record AgreementValidator(
     Optional<MemberResponses> responses = context.responses(agreement);
     if (responses.isPresent() && MemberResponses.isResponse(agreement)) {
       // Repeating a response can complete the step, for example after an objector has withdrawn.
-      Agreed before = responses.get().latest().get(context.proposal().by().person());
+      MemberAgreed before = responses.get().latest().get(context.proposal().by().person());
       return context.proposal().events().size() == 1
           && before != null
           && MemberConsensusValidator.isSame(before, agreement);
@@ -166,7 +166,7 @@ record AgreementValidator(
         .filter(
             entry ->
                 entry.effective()
-                    && entry.event() instanceof Extended extended
+                    && entry.event() instanceof DeadlineExtended extended
                     && extended.review().equals(review)
                     && extended.step().equals(step)
                     && extended.rule().equals(rule))
@@ -176,11 +176,11 @@ record AgreementValidator(
   }
 
   /** Counts the extensions granted under the same rule. */
-  static int extensionCount(Extended extended, CaseFile caseFile) {
+  static int extensionCount(DeadlineExtended extended, CaseFile caseFile) {
     return (int)
         caseFile
             .journal()
-            .active(Extended.class)
+            .active(DeadlineExtended.class)
             .filter(
                 earlier ->
                     earlier.review().equals(extended.review())

@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
-import org.candour.domain.journal.AccessEvent.AccessAsked;
-import org.candour.domain.journal.AccessEvent.AccessEnded;
-import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.AccessDecisionApproved;
+import org.candour.domain.journal.AccessEvent.AccessGranted;
 import org.candour.domain.journal.AccessEvent.AccessRefused;
-import org.candour.domain.journal.AccessEvent.AnswerAgreed;
+import org.candour.domain.journal.AccessEvent.AccessRequested;
+import org.candour.domain.journal.AccessEvent.AccessRevoked;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
 import org.candour.domain.journal.AccessEvent.ConflictEnded;
 import org.candour.domain.journal.AccessEvent.DeclarationsMade;
-import org.candour.domain.journal.AccessEvent.TakesPart;
-import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
+import org.candour.domain.journal.AccessEvent.RepresentativeAdded;
+import org.candour.domain.journal.AccessEvent.RepresentativeRemoved;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -40,29 +40,32 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
       validateConflictEnded(conflictEnded.person());
     } else if (event instanceof DeclarationsMade declarationsMade) {
       declarations(declarationsMade);
-    } else if (event instanceof AccessAsked accessAsked) {
+    } else if (event instanceof AccessRequested accessAsked) {
       validateRequest(accessAsked);
-    } else if (event instanceof AccessGiven accessGiven) {
+    } else if (event instanceof AccessGranted accessGiven) {
       validateGrant(accessGiven);
     } else if (event instanceof AccessRefused accessRefused) {
       requirePendingRequest(accessRefused.person());
       checkDecider(
-          new AnswerAgreed(
-              accessRefused.person(), AnswerAgreed.Reply.REFUSE, Optional.empty(), Map.of()));
-    } else if (event instanceof AccessEnded accessEnded) {
+          new AccessDecisionApproved(
+              accessRefused.person(),
+              AccessDecisionApproved.Reply.REFUSE,
+              Optional.empty(),
+              Map.of()));
+    } else if (event instanceof AccessRevoked accessEnded) {
       requireActiveGrant(accessEnded.person());
       checkDecider(
-          new AnswerAgreed(
-              accessEnded.person(), AnswerAgreed.Reply.END, Optional.empty(), Map.of()));
-    } else if (event instanceof AnswerAgreed answerAgreed) {
+          new AccessDecisionApproved(
+              accessEnded.person(), AccessDecisionApproved.Reply.END, Optional.empty(), Map.of()));
+    } else if (event instanceof AccessDecisionApproved answerAgreed) {
       new JointAccessDecisionValidator(answerAgreed, context, caseFile, result)
           .validateAgreement(accessManager());
       checkPreconditions(answerAgreed);
-    } else if (event instanceof TakesPart takesPart) {
+    } else if (event instanceof RepresentativeAdded takesPart) {
       participationValidator().validateJoin(takesPart);
     } else if (event instanceof AccessEvent.InviteeJoined) {
       result.addViolation(Reason.authority("This is recorded when the invitation is accepted."));
-    } else if (event instanceof TakesPartNoLonger takesPartNoLonger) {
+    } else if (event instanceof RepresentativeRemoved takesPartNoLonger) {
       participationValidator().validateLeave(takesPartNoLonger);
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
@@ -164,7 +167,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
 
   // --- access requests ---
 
-  private void validateRequest(AccessAsked accessAsked) {
+  private void validateRequest(AccessRequested accessAsked) {
     if (!isCaller(accessAsked.person())) {
       result.addViolation(Reason.authority("You cannot request access for another person."));
     }
@@ -182,20 +185,20 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     return value == null || (value.open() instanceof Value.Text text && text.text().isBlank());
   }
 
-  private void validateGrant(AccessGiven accessGiven) {
+  private void validateGrant(AccessGranted accessGiven) {
     checkPreconditions(accessGiven);
     checkDecider(
-        new AnswerAgreed(
+        new AccessDecisionApproved(
             accessGiven.person(),
-            AnswerAgreed.Reply.GIVE,
+            AccessDecisionApproved.Reply.GIVE,
             Optional.of(accessGiven.until()),
             Map.of()));
   }
 
-  private void checkPreconditions(AnswerAgreed answerAgreed) {
-    if (answerAgreed.act() == AnswerAgreed.Reply.END) {
+  private void checkPreconditions(AccessDecisionApproved answerAgreed) {
+    if (answerAgreed.act() == AccessDecisionApproved.Reply.END) {
       requireActiveGrant(answerAgreed.person());
-    } else if (answerAgreed.agreedEvent().orElse(null) instanceof AccessGiven given) {
+    } else if (answerAgreed.agreedEvent().orElse(null) instanceof AccessGranted given) {
       checkPreconditions(given);
     } else {
       requirePendingRequest(answerAgreed.person());
@@ -205,7 +208,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
     }
   }
 
-  private void checkPreconditions(AccessGiven accessGiven) {
+  private void checkPreconditions(AccessGranted accessGiven) {
     requirePendingRequest(accessGiven.person());
     if (record().excluded().containsKey(accessGiven.person())) {
       result.addViolation(
@@ -246,7 +249,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   }
 
   /** A user cannot decide their own request, or decide alone on behalf of a body. */
-  private void checkDecider(AnswerAgreed answer) {
+  private void checkDecider(AccessDecisionApproved answer) {
     PersonId person = answer.person();
     if (!isCaller(person) && accessManager().decidesRequests()) {
       accessManager()

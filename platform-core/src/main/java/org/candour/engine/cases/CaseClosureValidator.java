@@ -22,7 +22,7 @@ import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.journal.ReviewEvent.CaseSetAside;
+import org.candour.domain.journal.ReviewEvent.CaseVoided;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
@@ -64,7 +64,7 @@ final class CaseClosureValidator {
       passOn(passedOn, context, result);
       return true;
     }
-    if (event instanceof CaseSetAside caseSetAside) {
+    if (event instanceof CaseVoided caseSetAside) {
       setAside(caseSetAside, context, result);
       return true;
     }
@@ -141,7 +141,7 @@ final class CaseClosureValidator {
   }
 
   private static void setAside(
-      CaseSetAside caseSetAside, CaseContext context, ValidationResult result) {
+      CaseVoided caseSetAside, CaseContext context, ValidationResult result) {
     if (!context.isBusinessUnit()) {
       result.addViolation(
           Reason.authority("Only the business unit can close a case that was opened by mistake.")

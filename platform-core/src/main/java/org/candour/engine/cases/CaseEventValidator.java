@@ -10,21 +10,21 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseLinkEvent;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
@@ -35,11 +35,11 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.ProgressEvent.DayPlanned;
-import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
+import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
+import org.candour.domain.journal.ProgressEvent.DecisionUnscheduled;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
-import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
-import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.StepDatePlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -98,9 +98,9 @@ public final class CaseEventValidator {
     if (event instanceof StepDone
         || event instanceof DecisionMade
         || event instanceof EndorsementGiven
-        || (event instanceof Agreed agreed && MemberResponses.isResponse(agreed))
+        || (event instanceof MemberAgreed agreed && MemberResponses.isResponse(agreed))
         || event instanceof NoticeSent) {
-      (event instanceof Agreed agreed
+      (event instanceof MemberAgreed agreed
               ? Optional.of(new ReviewStepKey(agreed.review(), agreed.step()))
               : ReviewStepKey.from(event))
           .ifPresent(
@@ -196,7 +196,7 @@ public final class CaseEventValidator {
               context.framework(),
               caseFile.journal(),
               context::outsiderRefusal);
-    } else if (event instanceof GoesByVersion version) {
+    } else if (event instanceof CaseMigrated version) {
       CaseMigrationValidator.validate(
           version,
           caseFile,
@@ -262,7 +262,7 @@ public final class CaseEventValidator {
     return caseFile.journal().stream()
         .filter(
             entry ->
-                entry.event() instanceof Agreed agreed
+                entry.event() instanceof MemberAgreed agreed
                     && MemberResponses.isResponse(agreed)
                     && step.equals(Optional.of(new ReviewStepKey(agreed.review(), agreed.step()))))
         .map(entry -> entry.metadata().by().person())
@@ -292,7 +292,7 @@ public final class CaseEventValidator {
       CorrectionEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
     if (event instanceof Corrected corrected) {
       CorrectionValidator.validate(corrected, context, caseFile, result);
-    } else if (event instanceof RecordAnswered recordAnswered) {
+    } else if (event instanceof MeetingRecordAnswered recordAnswered) {
       new MeetingRecordResponseValidator(recordAnswered, context, caseFile, result).validate();
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
@@ -321,17 +321,17 @@ public final class CaseEventValidator {
       ObligationValidator.validate(stepDone, context, caseFile, result);
     } else if (event instanceof NoticeSent noticeSent) {
       NoticeValidator.validate(noticeSent, context, caseFile, result);
-    } else if (event instanceof SittingPlanned sittingPlanned) {
+    } else if (event instanceof DecisionScheduled sittingPlanned) {
       SchedulingValidator.validate(sittingPlanned, context, result);
     } else if (event instanceof ProgressEvent.PackSent) {
       if (!context.authority().isBusinessUnit(context.proposal().by().person())) {
         result.addViolation(Reason.integrity("pack", "Only the business unit can send a pack."));
       }
-    } else if (event instanceof DayPlanned dayPlanned) {
+    } else if (event instanceof StepDatePlanned dayPlanned) {
       SchedulingValidator.validateDay(dayPlanned, context, result);
-    } else if (event instanceof SittingCalledOff sittingCalledOff) {
+    } else if (event instanceof DecisionUnscheduled sittingCalledOff) {
       SchedulingValidator.validateCancellation(sittingCalledOff, context, caseFile, result);
-    } else if (event instanceof Extended extended) {
+    } else if (event instanceof DeadlineExtended extended) {
       ExtensionValidator.validate(extended, context, caseFile, result);
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
@@ -353,7 +353,7 @@ public final class CaseEventValidator {
       DisagreementValidator.settled(disagreementSettled, context, caseFile, result);
     } else if (event instanceof AttendanceCorrected attendanceCorrected) {
       validateAttendanceCorrection(attendanceCorrected, context, caseFile, result);
-    } else if (event instanceof Agreed agreed) {
+    } else if (event instanceof MemberAgreed agreed) {
       AgreementValidator.validate(agreed, context, caseFile, result);
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());

@@ -62,7 +62,9 @@ public record CaseProposalValidator(
       ValidationResult result = new ValidationResult(proposal);
       // A member's response is checked with its own answers, though only the decision sets facts.
       JournalEvent answering =
-          event instanceof DecisionEvent.Agreed agreed ? agreed.agreedEvent().orElse(event) : event;
+          event instanceof DecisionEvent.MemberAgreed agreed
+              ? agreed.agreedEvent().orElse(event)
+              : event;
       Map<String, Value> answered = FactsAnswered.in(answering, framework.get());
       Assessment withKnownFacts =
           assessment.withFacts(overturnedBy(answering, assessment, then)).withFacts(answered);
@@ -143,7 +145,7 @@ public record CaseProposalValidator(
   private Optional<Framework> framework(Assessment assessment, JournalEvent event) {
     if (event instanceof Corrected corrected) {
       return caseFile.journal().stream()
-          .filter(e -> e.sequence() == corrected.place())
+          .filter(e -> e.sequence() == corrected.sequence())
           .findFirst()
           .flatMap(e -> caseFile.frameworks().version(e.metadata().framework()))
           .or(() -> caseFile.frameworks().on(proposal.happened().day()));
@@ -168,7 +170,7 @@ public record CaseProposalValidator(
    */
   private static void validateSitting(
       JournalEvent event, CaseContext context, Readership readership, ValidationResult result) {
-    if (event instanceof DecisionEvent.Agreed agreed
+    if (event instanceof DecisionEvent.MemberAgreed agreed
         && context.responses(agreed).isPresent()
         && readership.mustDeclare(
             context.caseFile(), context.assessment(), context.proposal().by().person())) {

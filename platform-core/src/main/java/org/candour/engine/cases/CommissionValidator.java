@@ -326,7 +326,7 @@ record CommissionValidator(
           Reason.integrity("review", "This review has no reviewer.")
               .withRemedy("Appoint one first."));
     }
-    if (asked.by().filter(day -> day.isBefore(context.authority().day())).isPresent()) {
+    if (asked.dueOn().filter(day -> day.isBefore(context.authority().day())).isPresent()) {
       result.addViolation(
           Reason.input("by", "The date for a reply must be today or in the future."));
     }

@@ -147,7 +147,7 @@ record ContactValidator(
       if (person.isPractitioner()) {
         refuse(MEMBER, "Select a member of the family.");
       }
-      if (promise.by().isBefore(context.happened().day())) {
+      if (promise.dueOn().isBefore(context.happened().day())) {
         refuse("by", "The due date cannot be before the promise was made.");
       }
     } else {

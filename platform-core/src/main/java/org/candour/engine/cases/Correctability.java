@@ -8,7 +8,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
@@ -44,17 +44,17 @@ public record Correctability(JournalEvent event, Assessment assessment) {
    */
   private static final Set<Class<? extends JournalEvent>> ALLOWED =
       Set.of(
-          AccessEvent.AccessAsked.class,
-          AccessEvent.AccessEnded.class,
-          AccessEvent.AccessGiven.class,
+          AccessEvent.AccessRequested.class,
+          AccessEvent.AccessRevoked.class,
+          AccessEvent.AccessGranted.class,
           AccessEvent.AccessRefused.class,
-          AccessEvent.AnswerAgreed.class,
+          AccessEvent.AccessDecisionApproved.class,
           AccessEvent.ConflictDeclared.class,
           AccessEvent.ConflictEnded.class,
           AccessEvent.DeclarationsMade.class,
           AccessEvent.InviteeJoined.class,
-          AccessEvent.TakesPart.class,
-          AccessEvent.TakesPartNoLonger.class,
+          AccessEvent.RepresentativeAdded.class,
+          AccessEvent.RepresentativeRemoved.class,
           ActionPlanEvent.ActionAgreed.class,
           ActionPlanEvent.ActionAnswered.class,
           ActionPlanEvent.ActionChanged.class,
@@ -79,8 +79,8 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           ContactEvent.PromiseClosed.class,
           ContactEvent.PromiseMade.class,
           Corrected.class,
-          CorrectionEvent.RecordAnswered.class,
-          DecisionEvent.Agreed.class,
+          CorrectionEvent.MeetingRecordAnswered.class,
+          DecisionEvent.MemberAgreed.class,
           AttendanceCorrected.class,
           DecisionEvent.DecisionMade.class,
           DecisionEvent.DisagreementEscalated.class,
@@ -100,24 +100,24 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           LearningEvent.LearningShared.class,
           LearningEvent.ParticipantAdded.class,
           NoteEvent.CaseNoteAdded.class,
-          ProgressEvent.DayPlanned.class,
-          ProgressEvent.Extended.class,
+          ProgressEvent.StepDatePlanned.class,
+          ProgressEvent.DeadlineExtended.class,
           ProgressEvent.NoticeSent.class,
           ProgressEvent.PackSent.class,
-          ProgressEvent.SittingCalledOff.class,
-          ProgressEvent.SittingPlanned.class,
+          ProgressEvent.DecisionUnscheduled.class,
+          ProgressEvent.DecisionScheduled.class,
           ProgressEvent.StepDone.class,
           ReturnEvent.ColleagueProposed.class,
-          ReturnEvent.MoreTimeAsked.class,
+          ReturnEvent.MoreTimeRequested.class,
           ReturnEvent.ReturnClosed.class,
           ReturnEvent.ReturnProposalAnswered.class,
           ReturnEvent.ReturnRestricted.class,
           ReturnEvent.ReturnUploaded.class,
           CaseOpened.class,
           ReviewEvent.CasePassedOn.class,
-          ReviewEvent.CaseSetAside.class,
+          ReviewEvent.CaseVoided.class,
           ReviewEvent.FactsRecorded.class,
-          ReviewEvent.ReviewSetAside.class,
+          ReviewEvent.ReviewEndedEarly.class,
           ReviewOpened.class,
           ScrutinyEvent.ChallengeAnswered.class,
           ScrutinyEvent.ScrutinyNoted.class);
@@ -216,7 +216,7 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           Reason.integrity("place", "The history of a report cannot be corrected.")
               .withRemedy("Edit the report and send it for sign-off again."));
     }
-    if (event instanceof GoesByVersion) {
+    if (event instanceof CaseMigrated) {
       return Optional.of(
           Reason.integrity("place", "A move to another policy version cannot be withdrawn.")
               .withRemedy("Publish a corrected version and move the case to it."));

@@ -39,7 +39,7 @@ final class CorrectionValidator {
   static void validate(
       Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult result) {
     Optional<KnownEntry> known =
-        caseFile.journal().asOf(context.assessment().knownAt()).find(corrected.place());
+        caseFile.journal().asOf(context.assessment().knownAt()).find(corrected.sequence());
     if (known.isEmpty()) {
       result.addViolation(
           Reason.integrity("place", "That entry is not in this case’s history.")

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered.Answer;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -47,8 +47,8 @@ record DisputedMeetingRecords(Journal journal) {
         .active()
         .forEach(
             k -> {
-              if (k.event() instanceof RecordAnswered recordAnswered
-                  && recordAnswered.place() == known.sequence()) {
+              if (k.event() instanceof MeetingRecordAnswered recordAnswered
+                  && recordAnswered.sequence() == known.sequence()) {
                 last.put(k.entry().metadata().by().person(), recordAnswered.answer());
               }
             });

@@ -3,8 +3,8 @@ package org.candour.engine.cases;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -194,7 +194,7 @@ final class EndorsementValidator {
                   body,
                   Optional.empty(),
                   MemberConsensusValidator.to(
-                      Agreed.to(endorsementGiven),
+                      MemberAgreed.to(endorsementGiven),
                       AgreementValidator.since(status, context),
                       context,
                       caseFile),

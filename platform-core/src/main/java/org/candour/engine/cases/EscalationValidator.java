@@ -37,7 +37,7 @@ record EscalationValidator(
       result.addViolation(finalLevelReason(owner.get()));
     } else {
       DisagreementValidator.checkNotBeforeEscalation(at, status.step(), context, result);
-      checkTargetLevel(next.get(), escalated.rung());
+      checkTargetLevel(next.get(), escalated.level());
       checkEscalator(owner.get());
     }
   }

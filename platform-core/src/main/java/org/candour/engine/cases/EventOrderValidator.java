@@ -10,9 +10,9 @@ import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent.DayPlanned;
-import org.candour.domain.journal.ProgressEvent.Extended;
-import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
+import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
+import org.candour.domain.journal.ProgressEvent.StepDatePlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
@@ -45,7 +45,7 @@ public record EventOrderValidator(ReviewStatus review) {
     FactDateOrderValidator.validate(event, context, caseFile, result);
     if (event instanceof Corrected corrected) {
       corrected(corrected, context, caseFile, result);
-    } else if (!(event instanceof Extended)) {
+    } else if (!(event instanceof DeadlineExtended)) {
       ReviewStepKey.from(event)
           .flatMap(key -> in(context, key))
           .ifPresent(
@@ -68,10 +68,10 @@ public record EventOrderValidator(ReviewStatus review) {
    * ten.
    */
   private static EventTime day(JournalEvent event, CaseContext context) {
-    if (event instanceof SittingPlanned sittingPlanned) {
+    if (event instanceof DecisionScheduled sittingPlanned) {
       return new OnDate(sittingPlanned.on().day());
     }
-    return event instanceof DayPlanned dayPlanned ? dayPlanned.on() : context.happened();
+    return event instanceof StepDatePlanned dayPlanned ? dayPlanned.on() : context.happened();
   }
 
   /**
@@ -86,7 +86,7 @@ public record EventOrderValidator(ReviewStatus review) {
         caseFile
             .journal()
             .asOf(context.assessment().knownAt())
-            .find(corrected.place())
+            .find(corrected.sequence())
             .filter(KnownEntry::isActive)
             .map(KnownEntry::event);
     if (!corrected.field().equals(Corrected.HAPPENED) || when.isEmpty() || event.isEmpty()) {
@@ -100,13 +100,14 @@ public record EventOrderValidator(ReviewStatus review) {
               assessment.review(opened.review()).stream(),
               first ? assessment.caseDuties().stream() : Stream.empty())
           .forEach(r -> result.addViolation(new EventOrderValidator(r).referralAfter(when.get())));
-    } else if (!(event.get() instanceof Extended)) {
+    } else if (!(event.get() instanceof DeadlineExtended)) {
       ReviewStepKey.from(event.get())
           .flatMap(key -> in(context, key))
           .ifPresent(
               at -> {
                 at.order().checkOrder(at.step().step(), when.get(), Corrected.HAPPENED, result);
-                result.addViolation(at.order().tooLate(at.step(), corrected.place(), when.get()));
+                result.addViolation(
+                    at.order().tooLate(at.step(), corrected.sequence(), when.get()));
                 if (completesStep(event.get())) {
                   new StepTimingValidator(context.framework(), at.step(), result)
                       .checkCorrected(when.get());

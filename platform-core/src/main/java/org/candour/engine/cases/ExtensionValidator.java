@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.DecisionEvent.Agreed;
-import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
@@ -31,7 +31,7 @@ final class ExtensionValidator {
   private ExtensionValidator() {}
 
   static void validate(
-      Extended extended, CaseContext context, CaseFile caseFile, ValidationResult result) {
+      DeadlineExtended extended, CaseContext context, CaseFile caseFile, ValidationResult result) {
     context
         .review(extended.review(), result)
         .flatMap(r -> context.step(r, extended.step(), Step.class, result))
@@ -45,7 +45,7 @@ final class ExtensionValidator {
 
   /** Checks that an extension of this length is allowed, regardless of who grants it. */
   static boolean checkPreconditions(
-      Extended extended,
+      DeadlineExtended extended,
       StepStatus status,
       CaseContext context,
       CaseFile caseFile,
@@ -94,7 +94,7 @@ final class ExtensionValidator {
     return against.isEmpty() && past.isEmpty();
   }
 
-  private static Optional<TimeLimit> limit(Extended extended, StepStatus status) {
+  private static Optional<TimeLimit> limit(DeadlineExtended extended, StepStatus status) {
     return status.step().limits().stream()
         .filter(l -> l.rule().id().value().equals(extended.rule()))
         .findFirst();
@@ -102,7 +102,10 @@ final class ExtensionValidator {
 
   /** An expired deadline cannot be extended, because that would turn late into on time. */
   private static Optional<Reason> checkNotExpired(
-      Extended extended, TimeLimit.Extension extension, StepStatus status, CaseContext context) {
+      DeadlineExtended extended,
+      TimeLimit.Extension extension,
+      StepStatus status,
+      CaseContext context) {
     Optional<LocalDate> passedOn =
         status.due().stream()
             .filter(d -> !d.target() && d.rule().id().value().equals(extended.rule()))
@@ -130,7 +133,7 @@ final class ExtensionValidator {
   }
 
   /** The new date must not already have passed when the extension was granted. */
-  private static Optional<Reason> checkNotPast(Extended extended, CaseContext context) {
+  private static Optional<Reason> checkNotPast(DeadlineExtended extended, CaseContext context) {
     return extended.until().isBefore(context.happened().day())
         ? Optional.of(
             Reason.integrity(
@@ -182,7 +185,7 @@ final class ExtensionValidator {
   }
 
   private static Optional<DeadlineCalculation> originalCalculation(
-      Extended extended, StepStatus status) {
+      DeadlineExtended extended, StepStatus status) {
     return status.due().stream()
         .filter(d -> !isCompanionTarget(d, status) && d.rule().id().value().equals(extended.rule()))
         .flatMap(d -> d.calculation().stream())
@@ -209,7 +212,7 @@ final class ExtensionValidator {
   }
 
   private static List<TimeLimit.Extension> sufficientExtensions(
-      Extended extended, TimeLimit.Extension extension, int given, StepStatus status) {
+      DeadlineExtended extended, TimeLimit.Extension extension, int given, StepStatus status) {
     Optional<DeadlineCalculation> first = originalCalculation(extended, status);
     return extension.after(given).filter(e -> reaches(e, first, extended.until())).toList();
   }
@@ -219,7 +222,7 @@ final class ExtensionValidator {
    * that may.
    */
   private static void checkGrantor(
-      Extended extended,
+      DeadlineExtended extended,
       StepStatus status,
       CaseContext context,
       CaseFile caseFile,
@@ -255,7 +258,7 @@ final class ExtensionValidator {
                 body.get(),
                 Optional.empty(),
                 MemberConsensusValidator.to(
-                    Agreed.to(extended),
+                    MemberAgreed.to(extended),
                     AgreementValidator.lastExtended(
                         extended.review(), extended.step(), extended.rule(), caseFile),
                     context,
@@ -349,7 +352,7 @@ final class ExtensionValidator {
 
   /** Agencies that were asked on different days have different dates, and the first must move. */
   private static void requireLaterDate(
-      Extended extended, TimeLimit limit, StepStatus status, ValidationResult result) {
+      DeadlineExtended extended, TimeLimit limit, StepStatus status, ValidationResult result) {
     status.due().stream()
         .filter(d -> !isCompanionTarget(d, status) && d.rule().id().value().equals(extended.rule()))
         .flatMap(d -> d.day().stream())

@@ -115,7 +115,7 @@ public final class FactDateOrderValidator {
             .filter(known -> !(known.event() instanceof Corrected))
             .filter(known -> known.event().answers().containsKey(corrected.field()))
             .reduce((earlier, later) -> later)
-            .filter(last -> last.sequence() == corrected.place())
+            .filter(last -> last.sequence() == corrected.sequence())
             .isPresent();
   }
 }

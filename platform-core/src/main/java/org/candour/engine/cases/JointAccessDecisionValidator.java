@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.domain.journal.AccessEvent.AccessAsked;
-import org.candour.domain.journal.AccessEvent.AccessEnded;
-import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.AccessDecisionApproved;
+import org.candour.domain.journal.AccessEvent.AccessGranted;
 import org.candour.domain.journal.AccessEvent.AccessRefused;
-import org.candour.domain.journal.AccessEvent.AnswerAgreed;
+import org.candour.domain.journal.AccessEvent.AccessRequested;
+import org.candour.domain.journal.AccessEvent.AccessRevoked;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Reason;
@@ -24,7 +24,10 @@ import org.candour.engine.validation.ValidationResult;
  * its rule requires.
  */
 record JointAccessDecisionValidator(
-    AnswerAgreed answer, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    AccessDecisionApproved answer,
+    CaseContext context,
+    CaseFile caseFile,
+    ValidationResult result) {
 
   /** Validates one member's agreement. */
   void validateAgreement(AccessManagementRights rights) {
@@ -71,12 +74,12 @@ record JointAccessDecisionValidator(
   }
 
   /** Returns each member's latest agreement since the request or the last decision on it. */
-  private Map<PersonId, AnswerAgreed> latestAgreements() {
-    Map<PersonId, AnswerAgreed> last = new HashMap<>();
+  private Map<PersonId, AccessDecisionApproved> latestAgreements() {
+    Map<PersonId, AccessDecisionApproved> last = new HashMap<>();
     List<KnownEntry> known =
         caseFile.journal().asOf(context.assessment().knownAt()).active().toList();
     for (KnownEntry entry : known) {
-      if (entry.event() instanceof AnswerAgreed answerAgreed
+      if (entry.event() instanceof AccessDecisionApproved answerAgreed
           && answerAgreed.person().equals(answer.person())) {
         last.put(entry.entry().metadata().by().person(), answerAgreed);
       } else if (resetsAgreements(entry.event())) {
@@ -88,9 +91,9 @@ record JointAccessDecisionValidator(
 
   private boolean resetsAgreements(JournalEvent event) {
     PersonId person = answer.person();
-    return (event instanceof AccessAsked asked && asked.person().equals(person))
-        || (event instanceof AccessGiven given && given.person().equals(person))
+    return (event instanceof AccessRequested asked && asked.person().equals(person))
+        || (event instanceof AccessGranted given && given.person().equals(person))
         || (event instanceof AccessRefused refused && refused.person().equals(person))
-        || (event instanceof AccessEnded ended && ended.person().equals(person));
+        || (event instanceof AccessRevoked ended && ended.person().equals(person));
   }
 }

@@ -1,8 +1,8 @@
 package org.candour.engine.cases;
 
 import java.util.Optional;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered.Answer;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
@@ -23,10 +23,14 @@ import org.candour.engine.validation.ValidationResult;
  * its own author.
  */
 record MeetingRecordResponseValidator(
-    RecordAnswered response, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    MeetingRecordAnswered response,
+    CaseContext context,
+    CaseFile caseFile,
+    ValidationResult result) {
   void validate() {
     Journal journal = caseFile.journal().asOf(context.assessment().knownAt());
-    Optional<KnownEntry> entry = journal.find(response.place()).filter(found -> !found.withdrawn());
+    Optional<KnownEntry> entry =
+        journal.find(response.sequence()).filter(found -> !found.withdrawn());
     Optional<Sitting> sitting = entry.flatMap(k -> k.event().basedOnSitting());
     if (context.reported()) {
       result.addViolation(Reason.integrity("basis", "You cannot record this for another person."));
@@ -63,9 +67,9 @@ record MeetingRecordResponseValidator(
         .filter(k -> k.entry().metadata().by().person().equals(person()))
         .filter(
             k ->
-                k.event() instanceof RecordAnswered recordAnswered
-                    && recordAnswered.place() == response.place())
-        .map(k -> ((RecordAnswered) k.event()).answer())
+                k.event() instanceof MeetingRecordAnswered recordAnswered
+                    && recordAnswered.sequence() == response.sequence())
+        .map(k -> ((MeetingRecordAnswered) k.event()).answer())
         .reduce((a, b) -> b);
   }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.framework.Constitution;
-import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -213,7 +213,7 @@ record MemberConsensusValidator(
    *
    * @param since only agreements after this sequence number count
    */
-  static Set<PersonId> to(Agreed event, long since, CaseContext context, CaseFile caseFile) {
+  static Set<PersonId> to(MemberAgreed event, long since, CaseContext context, CaseFile caseFile) {
     return latestAgreements(event, since, context, caseFile).entrySet().stream()
         .filter(agreement -> isSame(agreement.getValue(), event))
         .map(Map.Entry::getKey)
@@ -224,9 +224,9 @@ record MemberConsensusValidator(
    * Returns each member's latest agreement on the matter, so that a member who changed their mind
    * counts once.
    */
-  static Map<PersonId, Agreed> latestAgreements(
-      Agreed asked, long since, CaseContext context, CaseFile caseFile) {
-    Map<PersonId, Agreed> last = new HashMap<>();
+  static Map<PersonId, MemberAgreed> latestAgreements(
+      MemberAgreed asked, long since, CaseContext context, CaseFile caseFile) {
+    Map<PersonId, MemberAgreed> last = new HashMap<>();
     caseFile
         .journal()
         .asOf(context.assessment().knownAt())
@@ -234,21 +234,21 @@ record MemberConsensusValidator(
         .filter(known -> known.sequence() > since)
         .forEach(
             known -> {
-              if (known.event() instanceof Agreed agreed && isAbout(agreed, asked)) {
+              if (known.event() instanceof MemberAgreed agreed && isAbout(agreed, asked)) {
                 last.put(known.entry().metadata().by().person(), agreed);
               }
             });
     return last;
   }
 
-  private static boolean isAbout(Agreed agreed, Agreed other) {
+  private static boolean isAbout(MemberAgreed agreed, MemberAgreed other) {
     return agreed.review().equals(other.review())
         && agreed.step().equals(other.step())
         && agreed.act() == other.act()
-        && (agreed.act() != Agreed.Act.EXTEND || agreed.to().equals(other.to()));
+        && (agreed.act() != MemberAgreed.Act.EXTEND || agreed.to().equals(other.to()));
   }
 
-  static boolean isSame(Agreed agreed, Agreed other) {
+  static boolean isSame(MemberAgreed agreed, MemberAgreed other) {
     return agreed.withAnswers(other.answers()).equals(other);
   }
 }

@@ -220,7 +220,7 @@ final class ObligationValidator {
         .anyMatch(
             e ->
                 e.event() instanceof ReviewOpened
-                    || e.event() instanceof ProgressEvent.SittingPlanned
+                    || e.event() instanceof ProgressEvent.DecisionScheduled
                     || ReviewStepKey.from(e.event())
                         .filter(
                             key ->

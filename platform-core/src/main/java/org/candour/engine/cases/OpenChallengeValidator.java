@@ -23,7 +23,7 @@ record OpenChallengeValidator(CaseContext context, ValidationResult result) {
       "A scrutineer’s challenge was still unanswered when this was recorded.";
 
   void validate(JournalEvent event) {
-    if (event instanceof DecisionEvent.Agreed agreed) {
+    if (event instanceof DecisionEvent.MemberAgreed agreed) {
       agreed.agreedEvent().ifPresent(this::validate);
     } else if (event instanceof ReportEvent.ReportSubmitted
         || event instanceof ReportEvent.ReportRedirected) {

@@ -1,8 +1,8 @@
 package org.candour.engine.cases;
 
 import java.util.Set;
-import org.candour.domain.journal.AccessEvent.TakesPart;
-import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
+import org.candour.domain.journal.AccessEvent.RepresentativeAdded;
+import org.candour.domain.journal.AccessEvent.RepresentativeRemoved;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
@@ -18,7 +18,7 @@ import org.candour.engine.validation.ValidationResult;
  */
 record ParticipationValidator(CaseContext context, CaseFile caseFile, ValidationResult result) {
 
-  void validateJoin(TakesPart takesPart) {
+  void validateJoin(RepresentativeAdded takesPart) {
     if (!requireKnownAgency(takesPart.agency())) {
       return;
     }
@@ -57,7 +57,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
     }
   }
 
-  void validateLeave(TakesPartNoLonger takesPartNoLonger) {
+  void validateLeave(RepresentativeRemoved takesPartNoLonger) {
     if (!requireKnownAgency(takesPartNoLonger.agency())) {
       return;
     }

@@ -70,7 +70,7 @@ record ReturnEventValidator(CaseContext context, ValidationResult result) {
   private void validateChange(ReturnEvent event, AgencyReturn owed) {
     if (event instanceof ReturnEvent.ReturnClosed) {
       requireReason(event, "Enter why you are closing this request.");
-    } else if (event instanceof ReturnEvent.MoreTimeAsked asked) {
+    } else if (event instanceof ReturnEvent.MoreTimeRequested asked) {
       validateDate(asked.until(), owed);
       requireReason(event, "Enter why you need more time.");
     } else if (event instanceof ReturnEvent.ColleagueProposed proposed) {
@@ -127,7 +127,8 @@ record ReturnEventValidator(CaseContext context, ValidationResult result) {
 
   private void validateAnswer(ReturnEvent.ReturnProposalAnswered answered, AgencyReturn owed) {
     if (ReturnProposal.latest(owed, context.caseFile().journal()).stream()
-        .noneMatch(proposal -> proposal.sequence() == answered.place() && proposal.isPending())) {
+        .noneMatch(
+            proposal -> proposal.sequence() == answered.sequence() && proposal.isPending())) {
       result.addViolation(
           Reason.integrity("place", "This request is not waiting for an answer.")
               .withRemedy("Reload the page. It may have been answered or changed."));

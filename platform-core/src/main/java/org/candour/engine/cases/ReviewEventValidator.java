@@ -24,7 +24,7 @@ final class ReviewEventValidator {
       validateFacts(factsRecorded.answers(), context, result);
     } else if (event instanceof ReviewOpened reviewOpened) {
       ReferralValidator.validate(reviewOpened, context, result);
-    } else if (event instanceof ReviewEvent.ReviewSetAside setAside) {
+    } else if (event instanceof ReviewEvent.ReviewEndedEarly setAside) {
       ReviewReplacement.validate(setAside, context, result);
     } else if (event instanceof CaseOpened) {
       validateOpening(context, result);

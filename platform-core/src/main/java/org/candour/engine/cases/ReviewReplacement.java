@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.PublicationEvent;
-import org.candour.domain.journal.ReviewEvent.ReviewSetAside;
+import org.candour.domain.journal.ReviewEvent.ReviewEndedEarly;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -50,7 +50,7 @@ public final class ReviewReplacement {
         && !(earlier.type().excludes(facts) && canLeadToStatutoryReview(next));
   }
 
-  static void validate(ReviewSetAside event, CaseContext context, ValidationResult result) {
+  static void validate(ReviewEndedEarly event, CaseContext context, ValidationResult result) {
     Assessment assessment = context.assessment();
     Optional<ReviewStatus> found =
         assessment
@@ -101,7 +101,7 @@ public final class ReviewReplacement {
   }
 
   private static void validateMistake(
-      ReviewSetAside event, Assessment assessment, ValidationResult result) {
+      ReviewEndedEarly event, Assessment assessment, ValidationResult result) {
     if (assessment.reviews().get(0).review().equals(event.review())) {
       result.addViolation(
           Reason.integrity("review", "That review began the case.")

@@ -1,9 +1,9 @@
 package org.candour.engine.cases;
 
 import java.util.Optional;
-import org.candour.domain.journal.ProgressEvent.DayPlanned;
-import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
-import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
+import org.candour.domain.journal.ProgressEvent.DecisionUnscheduled;
+import org.candour.domain.journal.ProgressEvent.StepDatePlanned;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -23,7 +23,7 @@ final class SchedulingValidator {
   private SchedulingValidator() {}
 
   static void validate(
-      SittingPlanned sittingPlanned, CaseContext context, ValidationResult result) {
+      DecisionScheduled sittingPlanned, CaseContext context, ValidationResult result) {
     context
         .review(sittingPlanned.review(), result)
         .flatMap(r -> context.step(r, sittingPlanned.step(), Step.class, result))
@@ -45,7 +45,7 @@ final class SchedulingValidator {
    * agenda.
    */
   private static void validateEndorsementItem(
-      SittingPlanned sittingPlanned,
+      DecisionScheduled sittingPlanned,
       StepStatus status,
       CaseContext context,
       ValidationResult result) {
@@ -66,7 +66,7 @@ final class SchedulingValidator {
 
   /** A duty that a meeting meets puts the case on the agenda without a decision to make. */
   private static void validateProgressItem(
-      SittingPlanned planned, StepStatus status, CaseContext context, ValidationResult result) {
+      DecisionScheduled planned, StepStatus status, CaseContext context, ValidationResult result) {
     if (status.isDone()) {
       result.addViolation(
           Reason.integrity("step", "“" + status.step().name() + "” needs no further meeting."));
@@ -84,7 +84,8 @@ final class SchedulingValidator {
   }
 
   /** Validates a planned date, which the step's owner or the business unit may set. */
-  static void validateDay(DayPlanned dayPlanned, CaseContext context, ValidationResult result) {
+  static void validateDay(
+      StepDatePlanned dayPlanned, CaseContext context, ValidationResult result) {
     context
         .review(dayPlanned.review(), result)
         .ifPresent(
@@ -95,7 +96,7 @@ final class SchedulingValidator {
   }
 
   private static void validateDay(
-      DayPlanned dayPlanned,
+      StepDatePlanned dayPlanned,
       ReviewStatus review,
       StepStatus status,
       CaseContext context,
@@ -129,7 +130,7 @@ final class SchedulingValidator {
   }
 
   private static void validate(
-      SittingPlanned sittingPlanned,
+      DecisionScheduled sittingPlanned,
       StepStatus status,
       CaseContext context,
       ValidationResult result) {
@@ -190,7 +191,7 @@ final class SchedulingValidator {
    * validated.
    */
   static void validateCancellation(
-      SittingCalledOff sittingCalledOff,
+      DecisionUnscheduled sittingCalledOff,
       CaseContext context,
       CaseFile caseFile,
       ValidationResult result) {
@@ -198,7 +199,7 @@ final class SchedulingValidator {
         caseFile.journal().stream()
             .anyMatch(
                 e ->
-                    e.event() instanceof SittingPlanned plan
+                    e.event() instanceof DecisionScheduled plan
                         && plan.meeting().equals(sittingCalledOff.meeting())
                         && plan.item().equals(sittingCalledOff.item()));
     if (!planned) {
@@ -230,7 +231,7 @@ final class SchedulingValidator {
                     "This leaves no time for “" + due.stepName() + "”, which must follow it."));
   }
 
-  private static boolean isPlannedBody(Owner owner, SittingPlanned planned) {
+  private static boolean isPlannedBody(Owner owner, DecisionScheduled planned) {
     return owner instanceof Owner.OfBody body && body.body().equals(planned.body());
   }
 }

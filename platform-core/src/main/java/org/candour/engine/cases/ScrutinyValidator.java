@@ -69,7 +69,7 @@ public final class ScrutinyValidator {
       ValidationResult result) {
     Optional<Challenge> challenge =
         Challenges.in(caseFile, context.assessment()).all().stream()
-            .filter(found -> found.sequence() == challengeAnswered.place())
+            .filter(found -> found.sequence() == challengeAnswered.sequence())
             .findFirst();
     if (challenge.isEmpty()) {
       result.addViolation(

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
-import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
@@ -110,7 +110,7 @@ record SettlementValidator(
         status
             .escalationPosition()
             .orElseGet(() -> new EscalationPosition(path, from, context.happened(), 0L));
-    Agreed asked = Agreed.to(settlement);
+    MemberAgreed asked = MemberAgreed.to(settlement);
     boolean reportedByBusinessUnit = context.isBusinessUnit() && context.reported();
     if (settlement.sitting().isEmpty()
         && (reportedByBusinessUnit

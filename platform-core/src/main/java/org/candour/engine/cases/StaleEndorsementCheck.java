@@ -59,7 +59,7 @@ record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex index, ReviewSt
         .anyMatch(
             k ->
                 k.event() instanceof Corrected corrected
-                    && corrected.place() == decided
+                    && corrected.sequence() == decided
                     && !k.entry().isRedaction()
                     && !corrected.field().equals(Corrected.HAPPENED));
   }

@@ -125,7 +125,7 @@ public record Challenges(Journal journal, Assessment assessment, FrameworkHistor
         .filter(
             entry ->
                 entry.event() instanceof ScrutinyEvent.ChallengeAnswered answer
-                    && answer.place() == challenge.sequence())
+                    && answer.sequence() == challenge.sequence())
         .findFirst();
   }
 }

@@ -105,7 +105,7 @@ public record Commission(
         costs.add(new Costs.Line(entry.sequence(), day, cost));
       } else if (entry.event() instanceof ReviewerAsked asked) {
         requests.add(
-            new Request(Message.of(entry), asked.by(), replyTo(entry.sequence(), entries)));
+            new Request(Message.of(entry), asked.dueOn(), replyTo(entry.sequence(), entries)));
       }
     }
     return new Commission(candidates, engagements, new Costs(costs), requests);

@@ -76,7 +76,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
                 made.promise(),
                 known.sequence(),
                 made.member(),
-                made.by(),
+                made.dueOn(),
                 text,
                 Optional.empty()));
       } else if (event instanceof PromiseClosed closed) {

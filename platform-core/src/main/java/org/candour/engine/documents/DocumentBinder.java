@@ -119,7 +119,7 @@ public record DocumentBinder(Assessment assessment, Journal journal) {
     if (event instanceof ProgressEvent.StepDone done) {
       return Optional.of(done.answer().orElse(""));
     }
-    return event instanceof DecisionEvent.Agreed agreed
+    return event instanceof DecisionEvent.MemberAgreed agreed
         ? agreed.agreedEvent().flatMap(ReviewJournalIndex::outcomeOf)
         : ReviewJournalIndex.outcomeOf(event);
   }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;
 import org.candour.domain.journal.AgendaEvent.InvitationEnded;
-import org.candour.domain.journal.AgendaEvent.Invited;
+import org.candour.domain.journal.AgendaEvent.InvitedToItem;
 import org.candour.domain.journal.AgendaEvent.ItemConcluded;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
@@ -16,12 +16,12 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
-import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
+import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
+import org.candour.domain.journal.MeetingEvent.MeetingDetailsSet;
 import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
-import org.candour.domain.journal.MeetingEvent.MeetingLinked;
-import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MeetingEvent.MeetingInvitationAnswered;
+import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
 import org.candour.domain.journal.MinutesEvent.MinutesSent;
 import org.candour.domain.journal.RetentionEvent;
@@ -68,7 +68,7 @@ record BodyEventValidator(
     } else if (event instanceof RetentionEvent retentionEvent) {
       new RetentionValidator(authority, proposal, result)
           .validate(retentionEvent, bodyFile.journal());
-    } else if (event instanceof MeetingAnswered meetingAnswered) {
+    } else if (event instanceof MeetingInvitationAnswered meetingAnswered) {
       meeting(meetingAnswered.meeting(), proposal.now())
           .ifPresent(m -> invitation(m).validateReply(meetingAnswered));
     } else if (event instanceof MinutesSent minutesSent) {
@@ -87,12 +87,12 @@ record BodyEventValidator(
     if (event instanceof MeetingCalled called) {
       requireUnusedId(called);
       times().requireFrameworkInForce(called.startsAt());
-    } else if (event instanceof MeetingMoved moved) {
+    } else if (event instanceof MeetingRescheduled moved) {
       meeting(moved.meeting(), proposal.now()).ifPresent(m -> times().validateMove(moved, m));
-    } else if (event instanceof MeetingCalledOff calledOff) {
+    } else if (event instanceof MeetingCancelled calledOff) {
       meeting(calledOff.meeting(), proposal.now())
           .ifPresent(m -> times().validateCancellation(calledOff, m));
-    } else if (event instanceof MeetingLinked meetingLinked) {
+    } else if (event instanceof MeetingDetailsSet meetingLinked) {
       meeting(meetingLinked.meeting(), proposal.now())
           .ifPresent(m -> invitation(m).validateLink(meetingLinked));
     } else if (event instanceof ItemListed listed) {
@@ -113,7 +113,7 @@ record BodyEventValidator(
       meeting(taken.meeting()).ifPresent(m -> validateChair(taken.person(), m));
     } else if (event instanceof InterestDeclared interest) {
       meeting(interest.meeting()).ifPresent(m -> requireItem(interest.item(), m));
-    } else if (event instanceof Invited invited) {
+    } else if (event instanceof InvitedToItem invited) {
       meeting(invited.meeting()).ifPresent(m -> validateInvitation(invited, m));
     } else if (event instanceof InvitationEnded ended) {
       meeting(ended.meeting()).ifPresent(m -> validateInvitationEnd(ended, m));
@@ -190,7 +190,7 @@ record BodyEventValidator(
     }
   }
 
-  private void validateInvitation(Invited invited, MeetingStatus meeting) {
+  private void validateInvitation(InvitedToItem invited, MeetingStatus meeting) {
     requireItem(invited.item(), meeting);
     meeting
         .item(invited.item())
@@ -255,7 +255,7 @@ record BodyEventValidator(
   }
 
   private void validateCorrection(Corrected corrected) {
-    Optional<KnownEntry> known = bodyFile.journal().find(corrected.place());
+    Optional<KnownEntry> known = bodyFile.journal().find(corrected.sequence());
     boolean withdrawable =
         known
             .map(k -> k.event() instanceof Arrived || k.event() instanceof ChairTaken)

@@ -28,7 +28,7 @@ import org.candour.domain.journal.BusinessEvent.StreamLinked;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
-import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
+import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.validation.Journal;
@@ -145,7 +145,7 @@ public final class BusinessAgenda {
 
   private String response(String meeting, long question) {
     return entries(meeting, QuestionAnswered.class)
-        .filter(entry -> ((QuestionAnswered) entry.event()).place() == question)
+        .filter(entry -> ((QuestionAnswered) entry.event()).sequence() == question)
         .reduce((earlier, later) -> later)
         .map(entry -> entry.event().displayTextOf(BusinessEvent.RESPONSE))
         .orElse("");
@@ -257,7 +257,7 @@ public final class BusinessAgenda {
   private Instant cancelledAt(String meeting) {
     return journal.known().stream()
         .filter(
-            entry -> entry.event() instanceof MeetingCalledOff off && off.meeting().equals(meeting))
+            entry -> entry.event() instanceof MeetingCancelled off && off.meeting().equals(meeting))
         .map(entry -> entry.entry().metadata().recorded())
         .findFirst()
         .orElseThrow();

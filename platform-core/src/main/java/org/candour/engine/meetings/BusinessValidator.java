@@ -276,7 +276,7 @@ record BusinessValidator(
   }
 
   private Optional<KnownEntry> target(Corrected corrected) {
-    return bodyFile.journal().find(corrected.place());
+    return bodyFile.journal().find(corrected.sequence());
   }
 
   private Optional<MeetingStatus> meeting(String id) {

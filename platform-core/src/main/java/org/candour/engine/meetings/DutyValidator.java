@@ -214,7 +214,7 @@ record DutyValidator(
   }
 
   private Optional<KnownEntry> known(Corrected corrected) {
-    return bodyFile.journal().find(corrected.place());
+    return bodyFile.journal().find(corrected.sequence());
   }
 
   void validateCorrection(Corrected corrected) {

@@ -21,8 +21,8 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
-import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MeetingEvent.MeetingInvitationAnswered;
+import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.KnownEntry;
 
@@ -43,7 +43,7 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
   public record Invitee(
       PersonId person,
       List<String> seats,
-      Optional<MeetingAnswered> reply,
+      Optional<MeetingInvitationAnswered> reply,
       List<PersonId> deputies) {
     public Invitee {
       seats = List.copyOf(seats);
@@ -85,10 +85,10 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
     return Stream.concat(invitees.stream(), deputies.values().stream()).distinct().toList();
   }
 
-  private Stream<MeetingAnswered> answered() {
+  private Stream<MeetingInvitationAnswered> answered() {
     return bodyFile
         .journal()
-        .active(MeetingAnswered.class)
+        .active(MeetingInvitationAnswered.class)
         .filter(answer -> isThisMeeting(answer.meeting()));
   }
 
@@ -98,7 +98,7 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
   }
 
   private List<Invitee> all(Framework framework, Body body) {
-    Map<PersonId, MeetingAnswered> replies = latestReplies();
+    Map<PersonId, MeetingInvitationAnswered> replies = latestReplies();
     SeatResolver members = seating(framework, body, held -> !(held instanceof Deputises));
     SeatResolver deputies = seating(framework, body, Deputises.class::isInstance);
     List<Invitee> all = new ArrayList<>();
@@ -161,16 +161,16 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
    * Returns each person's latest reply. Replies from before the meeting was moved were for another
    * date and are discarded.
    */
-  private Map<PersonId, MeetingAnswered> latestReplies() {
-    Map<PersonId, MeetingAnswered> replies = new HashMap<>();
+  private Map<PersonId, MeetingInvitationAnswered> latestReplies() {
+    Map<PersonId, MeetingInvitationAnswered> replies = new HashMap<>();
     for (KnownEntry known : bodyFile.journal().known()) {
       JournalEvent event = known.event();
       if (known.isActive()
-          && event instanceof MeetingAnswered meetingAnswered
+          && event instanceof MeetingInvitationAnswered meetingAnswered
           && isThisMeeting(meetingAnswered.meeting())) {
         replies.put(meetingAnswered.person(), meetingAnswered);
       } else if (known.isActive()
-          && event instanceof MeetingMoved meetingMoved
+          && event instanceof MeetingRescheduled meetingMoved
           && isThisMeeting(meetingMoved.meeting())) {
         replies.clear();
       }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.MeetingEvent.MeetingLinked;
+import org.candour.domain.journal.MeetingEvent.MeetingDetailsSet;
 
 /**
  * Where a meeting is held and how long it lasts.
@@ -32,7 +32,8 @@ public record MeetingDetails(String link, String place, Optional<Integer> minute
     return journal.stream()
         .filter(JournalEntry::effective)
         .map(JournalEntry::event)
-        .filter(event -> event instanceof MeetingLinked linked && linked.meeting().equals(meeting))
+        .filter(
+            event -> event instanceof MeetingDetailsSet linked && linked.meeting().equals(meeting))
         .reduce((earlier, later) -> later)
         .map(event -> fromAnswers(event.answers()))
         .orElse(NONE);
@@ -40,9 +41,9 @@ public record MeetingDetails(String link, String place, Optional<Integer> minute
 
   private static MeetingDetails fromAnswers(Map<String, Value> answers) {
     return new MeetingDetails(
-        text(answers, MeetingLinked.LINK),
-        text(answers, MeetingLinked.PLACE),
-        answer(answers, MeetingLinked.MINUTES) instanceof Value.Whole whole
+        text(answers, MeetingDetailsSet.LINK),
+        text(answers, MeetingDetailsSet.PLACE),
+        answer(answers, MeetingDetailsSet.MINUTES) instanceof Value.Whole whole
             ? Optional.of(Math.toIntExact(whole.amount()))
             : Optional.empty());
   }
@@ -60,15 +61,16 @@ public record MeetingDetails(String link, String place, Optional<Integer> minute
   }
 
   /** Returns the event that records these details in place of any earlier ones. */
-  public MeetingLinked toEvent(String meeting) {
+  public MeetingDetailsSet toEvent(String meeting) {
     Map<String, Value> answers = new HashMap<>();
     answers.put(
-        MeetingLinked.LINK, link.isBlank() ? new Value.NotKnown() : new Value.Text(link.strip()));
+        MeetingDetailsSet.LINK,
+        link.isBlank() ? new Value.NotKnown() : new Value.Text(link.strip()));
     if (!place.isBlank()) {
-      answers.put(MeetingLinked.PLACE, new Value.Text(TextInput.singleLine(place).strip()));
+      answers.put(MeetingDetailsSet.PLACE, new Value.Text(TextInput.singleLine(place).strip()));
     }
-    minutes.ifPresent(length -> answers.put(MeetingLinked.MINUTES, new Value.Whole(length)));
-    return new MeetingLinked(meeting, answers);
+    minutes.ifPresent(length -> answers.put(MeetingDetailsSet.MINUTES, new Value.Whole(length)));
+    return new MeetingDetailsSet(meeting, answers);
   }
 
   /** Returns when a meeting that starts at the given time ends. */

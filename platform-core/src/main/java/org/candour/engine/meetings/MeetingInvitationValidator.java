@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
-import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
-import org.candour.domain.journal.MeetingEvent.MeetingLinked;
+import org.candour.domain.journal.MeetingEvent.MeetingDetailsSet;
+import org.candour.domain.journal.MeetingEvent.MeetingInvitationAnswered;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.Invitees.Invitee;
@@ -21,21 +21,21 @@ record MeetingInvitationValidator(
     Proposal proposal,
     ValidationResult result) {
 
-  void validateLink(MeetingLinked meetingLinked) {
-    Value link = meetingLinked.answers().getOrDefault(MeetingLinked.LINK, new Value.Nil());
+  void validateLink(MeetingDetailsSet meetingLinked) {
+    Value link = meetingLinked.answers().getOrDefault(MeetingDetailsSet.LINK, new Value.Nil());
     boolean none = link instanceof Value.NotKnown;
     if (!none && !(link instanceof Value.Text text && JoiningLink.isValid(text.text()))) {
-      result.addViolation(Reason.input(MeetingLinked.LINK, JoiningLink.ASKS));
+      result.addViolation(Reason.input(MeetingDetailsSet.LINK, JoiningLink.ASKS));
     }
-    if (meetingLinked.answers().get(MeetingLinked.PLACE) instanceof Value.Text place
+    if (meetingLinked.answers().get(MeetingDetailsSet.PLACE) instanceof Value.Text place
         && TextInput.length(place.text()) > FieldKind.LONGEST_TEXT) {
       result.addViolation(
-          Reason.input(MeetingLinked.PLACE, "The venue must be 200 characters or fewer."));
+          Reason.input(MeetingDetailsSet.PLACE, "The venue must be 200 characters or fewer."));
     }
-    if (meetingLinked.answers().get(MeetingLinked.MINUTES) instanceof Value.Whole minutes
+    if (meetingLinked.answers().get(MeetingDetailsSet.MINUTES) instanceof Value.Whole minutes
         && (minutes.amount() < 1 || minutes.amount() > MeetingDetails.MAX_MINUTES)) {
       result.addViolation(
-          Reason.input(MeetingLinked.MINUTES, "A meeting can last up to 12 hours."));
+          Reason.input(MeetingDetailsSet.MINUTES, "A meeting can last up to 12 hours."));
     }
   }
 
@@ -43,7 +43,7 @@ record MeetingInvitationValidator(
    * Invitees reply for themselves. The business unit may record a reply it received, for example by
    * telephone.
    */
-  void validateReply(MeetingAnswered meetingAnswered) {
+  void validateReply(MeetingInvitationAnswered meetingAnswered) {
     boolean unit = authority.isBusinessUnit(proposal.by().person());
     if (!unit && !meetingAnswered.person().equals(proposal.by().person())) {
       result.addViolation(

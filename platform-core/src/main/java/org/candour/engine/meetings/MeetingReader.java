@@ -21,13 +21,13 @@ import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;
 import org.candour.domain.journal.AgendaEvent.InvitationEnded;
-import org.candour.domain.journal.AgendaEvent.Invited;
+import org.candour.domain.journal.AgendaEvent.InvitedToItem;
 import org.candour.domain.journal.AgendaEvent.ItemConcluded;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
-import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
-import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
+import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -56,7 +56,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   /** Returns the meeting's calling event with its latest start time. */
   static MeetingCalled moved(MeetingCalled called, Journal journal) {
     return journal
-        .active(MeetingMoved.class)
+        .active(MeetingRescheduled.class)
         .filter(moved -> moved.meeting().equals(called.meeting()))
         .reduce((earlier, later) -> later)
         .map(moved -> new MeetingCalled(called.meeting(), moved.startsAt(), called.mode()))
@@ -77,11 +77,11 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
       Booking former = null;
       if (entry.event() instanceof MeetingCalled called) {
         booked.put(called.meeting(), new Booking(on, called.startsAt().day(), recorded));
-      } else if (entry.event() instanceof MeetingMoved moved) {
+      } else if (entry.event() instanceof MeetingRescheduled moved) {
         former = booked.get(moved.meeting());
         Instant added = former == null ? recorded : former.added();
         booked.put(moved.meeting(), new Booking(on, moved.startsAt().day(), added));
-      } else if (entry.event() instanceof MeetingCalledOff off) {
+      } else if (entry.event() instanceof MeetingCancelled off) {
         former = booked.remove(off.meeting());
       }
       if (former != null && on.isAfter(former.day()) && !former.made().isAfter(former.day())) {
@@ -95,8 +95,8 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   /** Returns the ids of cancelled meetings. */
   static Set<String> cancelled(Journal journal) {
     return journal
-        .active(MeetingCalledOff.class)
-        .map(MeetingCalledOff::meeting)
+        .active(MeetingCancelled.class)
+        .map(MeetingCancelled::meeting)
         .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -224,7 +224,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
       if (!entry.isActive()) {
         continue;
       }
-      if (entry.event() instanceof Invited otherInvited
+      if (entry.event() instanceof InvitedToItem otherInvited
           && otherInvited.item().equals(listed.item())) {
         invited.add(otherInvited.person());
       } else if (entry.event() instanceof InvitationEnded invitationEnded

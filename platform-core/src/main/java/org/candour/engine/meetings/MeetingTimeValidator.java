@@ -5,8 +5,8 @@ import java.time.LocalDate;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
-import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
-import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
+import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -88,7 +88,7 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
     }
   }
 
-  void validateMove(MeetingMoved meetingMoved, MeetingStatus meeting) {
+  void validateMove(MeetingRescheduled meetingMoved, MeetingStatus meeting) {
     requireFrameworkInForce(meetingMoved.startsAt());
     if (meetingMoved.startsAt().equals(meeting.startsAt())) {
       result.addViolation(
@@ -105,7 +105,7 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
     }
   }
 
-  void validateCancellation(MeetingCalledOff meetingCalledOff, MeetingStatus meeting) {
+  void validateCancellation(MeetingCancelled meetingCalledOff, MeetingStatus meeting) {
     Value reason = meetingCalledOff.answers().get(REASON.id());
     if (!(reason instanceof Value.Text text) || text.text().isBlank()) {
       result.addViolation(Reason.input(REASON.id(), "Enter a reason for cancelling the meeting."));

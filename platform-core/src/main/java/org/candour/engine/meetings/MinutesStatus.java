@@ -71,7 +71,7 @@ public record MinutesStatus(List<Submission> sent) {
           && minutesAnswered.meeting().equals(meeting)) {
         sent.replaceAll(
             submission ->
-                submission.sequence() == minutesAnswered.place()
+                submission.sequence() == minutesAnswered.sequence()
                     ? answered(submission, minutesAnswered, entry)
                     : submission);
       }

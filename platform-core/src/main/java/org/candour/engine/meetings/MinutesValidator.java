@@ -56,7 +56,7 @@ record MinutesValidator(
       result.addViolation(
           Reason.authority("You cannot confirm these minutes.")
               .withRemedy("They were sent to the person who chaired the meeting."));
-    } else if (waiting.get().sequence() != minutesAnswered.place()) {
+    } else if (waiting.get().sequence() != minutesAnswered.sequence()) {
       result.addViolation(
           Reason.integrity("place", "These minutes have been updated since you opened them.")
               .withRemedy("Read the latest version before you respond."));

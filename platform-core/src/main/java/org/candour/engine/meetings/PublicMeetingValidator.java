@@ -48,7 +48,7 @@ record PublicMeetingValidator(
       TextAnswers.require(
           result, event, BusinessEvent.RESPONSE, FieldKind.NARRATIVE, "the response");
       if (BusinessAgenda.of(bodyFile).questions(meeting.meeting()).stream()
-          .noneMatch(question -> question.sequence() == answered.place())) {
+          .noneMatch(question -> question.sequence() == answered.sequence())) {
         result.addViolation(
             Reason.integrity("place", "That question was not sent to this meeting."));
       }

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
-import org.candour.domain.journal.AccessEvent.AccessAsked;
-import org.candour.domain.journal.AccessEvent.AccessEnded;
-import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.AccessGranted;
 import org.candour.domain.journal.AccessEvent.AccessRefused;
+import org.candour.domain.journal.AccessEvent.AccessRequested;
+import org.candour.domain.journal.AccessEvent.AccessRevoked;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
 import org.candour.domain.journal.AccessEvent.ConflictEnded;
 import org.candour.domain.journal.AccessEvent.DeclarationsMade;
-import org.candour.domain.journal.AccessEvent.TakesPart;
-import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
+import org.candour.domain.journal.AccessEvent.RepresentativeAdded;
+import org.candour.domain.journal.AccessEvent.RepresentativeRemoved;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.tenancy.PersonId;
@@ -108,18 +108,18 @@ public record AccessRecord(
       declared
           .computeIfAbsent(declarationsMade.person(), person -> new HashSet<>())
           .addAll(declarationsMade.declarations());
-    } else if (event instanceof AccessAsked accessAsked) {
+    } else if (event instanceof AccessRequested accessAsked) {
       waiting.put(
           accessAsked.person(),
           new PendingRequest(accessAsked.person(), known.happened(), reason(accessAsked)));
-    } else if (event instanceof AccessGiven accessGiven) {
+    } else if (event instanceof AccessGranted accessGiven) {
       waiting.remove(accessGiven.person());
       given.put(accessGiven.person(), accessGiven.until());
     } else if (event instanceof AccessRefused accessRefused) {
       waiting.remove(accessRefused.person());
-    } else if (event instanceof AccessEnded accessEnded) {
+    } else if (event instanceof AccessRevoked accessEnded) {
       given.remove(accessEnded.person());
-    } else if (event instanceof TakesPart takesPart) {
+    } else if (event instanceof RepresentativeAdded takesPart) {
       parts.put(
           takesPart.agency(),
           representativesOf(takesPart.agency()).with(takesPart.person(), takesPart.contact()));
@@ -127,7 +127,7 @@ public record AccessRecord(
       parts.put(
           joined.agency(),
           representativesOf(joined.agency()).without(joined.invitee()).with(joined.person(), true));
-    } else if (event instanceof TakesPartNoLonger takesPartNoLonger) {
+    } else if (event instanceof RepresentativeRemoved takesPartNoLonger) {
       parts.put(
           takesPartNoLonger.agency(),
           representativesOf(takesPartNoLonger.agency()).without(takesPartNoLonger.person()));
@@ -149,7 +149,7 @@ public record AccessRecord(
     return parts.getOrDefault(agency, Representatives.NOBODY);
   }
 
-  private static Optional<String> reason(AccessAsked accessAsked) {
+  private static Optional<String> reason(AccessRequested accessAsked) {
     Value value = accessAsked.answers().get(REASON);
     return value != null && value.open() instanceof Value.Text text
         ? Optional.of(text.text())

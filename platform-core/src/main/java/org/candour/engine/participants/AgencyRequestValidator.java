@@ -55,7 +55,7 @@ public record AgencyRequestValidator(
                   names(left) + " has no outstanding return for “" + status.step().name() + "”.")
               .withRemedy("Select agencies whose returns are outstanding."));
     }
-    if (agenciesAsked.by().isPresent()) {
+    if (agenciesAsked.dueOn().isPresent()) {
       validateDeadline(agenciesAsked, status);
     }
     ReturnPeriod period = ReturnPeriod.in(agenciesAsked.answers());
@@ -83,15 +83,15 @@ public record AgencyRequestValidator(
     if (policySetsDate && proposal.why().isEmpty() && !meetsNationalDate(agenciesAsked, status)) {
       result.addViolation(Reason.input("why", "Enter why this agency needs a different deadline."));
     }
-    if (agenciesAsked.by().get().isBefore(proposal.happened().day())) {
+    if (agenciesAsked.dueOn().get().isBefore(proposal.happened().day())) {
       result.addViolation(
           Reason.integrity(
-                  "until", LondonTime.format(agenciesAsked.by().get()) + " is in the past.")
+                  "until", LondonTime.format(agenciesAsked.dueOn().get()) + " is in the past.")
               .withRemedy("Enter today’s date or a later one."));
     }
     for (StepDeadline due : status.due()) {
       boolean later =
-          due.calculation().filter(r -> agenciesAsked.by().get().isAfter(r.day())).isPresent();
+          due.calculation().filter(r -> agenciesAsked.dueOn().get().isAfter(r.day())).isPresent();
       if (due.target()
           || !later
           || !agenciesAsked
@@ -118,7 +118,7 @@ public record AgencyRequestValidator(
           Reason.of(
               due.rule(),
               "until",
-              LondonTime.format(agenciesAsked.by().get())
+              LondonTime.format(agenciesAsked.dueOn().get())
                   + " is after the policy’s deadline of "
                   + LondonTime.format(due.calculation().get().day())
                   + "."));
@@ -127,7 +127,7 @@ public record AgencyRequestValidator(
 
   /** Bringing returns forward for a late referral needs no explanation. */
   private boolean meetsNationalDate(AgenciesAsked asked, StepStatus status) {
-    LocalDate day = asked.by().orElseThrow();
+    LocalDate day = asked.dueOn().orElseThrow();
     boolean inTime =
         assessment
             .review(asked.review())

@@ -8,7 +8,7 @@ import org.candour.domain.body.Chair;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.journal.Sitting;
 import org.candour.engine.assessment.ReviewStatus;
 
@@ -22,14 +22,14 @@ record CaseChairs(ReviewStatus review, Framework framework, Facts facts, LocalDa
     return entries.stream()
         .flatMap(
             event ->
-                event instanceof SittingPlanned planned
+                event instanceof DecisionScheduled planned
                     ? expected(planned)
                     : event.basedOnSitting().stream().flatMap(this::chaired))
         .distinct();
   }
 
   /** Where the policy gives a choice of several posts, none is expected in particular. */
-  private Stream<String> expected(SittingPlanned planned) {
+  private Stream<String> expected(DecisionScheduled planned) {
     boolean pending =
         review.step(planned.step()).filter(s -> !s.isDone() && s.planned().isPresent()).isPresent();
     return pending

@@ -15,7 +15,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.EscalationPath;
@@ -130,7 +130,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
             .map(
                 a -> agency(a, "is involved in the case", InvolvementKind.NAME, review, framework));
     Stream<Involvement> sits =
-        ofKind(events, SittingPlanned.class)
+        ofKind(events, DecisionScheduled.class)
             .map(
                 planned ->
                     new Involvement(

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.StepEvent;
@@ -34,7 +34,7 @@ import org.candour.engine.validation.KnownEntry;
  * @param excluded the people to whom the case is closed
  */
 public record MemberResponses(
-    Map<PersonId, Agreed> latest, MemberSeating seating, Set<PersonId> excluded) {
+    Map<PersonId, MemberAgreed> latest, MemberSeating seating, Set<PersonId> excluded) {
   /**
    * Returns the responses for an event's step; empty unless the policy asks its members for them.
    */
@@ -69,10 +69,10 @@ public record MemberResponses(
             .review(review.review())
             .map(index -> index.reopened(review.type()).of(status.step().id()))
             .orElse(List.of());
-    Map<PersonId, Agreed> latest = new LinkedHashMap<>();
+    Map<PersonId, MemberAgreed> latest = new LinkedHashMap<>();
     for (KnownEntry known : entries) {
       if (known.sequence() > since
-          && known.event() instanceof Agreed agreed
+          && known.event() instanceof MemberAgreed agreed
           && isResponse(agreed)) {
         PersonId member = known.entry().metadata().by().person();
         latest.remove(member);
@@ -86,8 +86,8 @@ public record MemberResponses(
   }
 
   /** Whether an agreement is to the step's own outcome, rather than an extension or settlement. */
-  public static boolean isResponse(Agreed agreed) {
-    return agreed.act() == Agreed.Act.DECIDE || agreed.act() == Agreed.Act.ENDORSE;
+  public static boolean isResponse(MemberAgreed agreed) {
+    return agreed.act() == MemberAgreed.Act.DECIDE || agreed.act() == MemberAgreed.Act.ENDORSE;
   }
 
   /**
@@ -117,8 +117,8 @@ public record MemberResponses(
    * against an option can complete that option's quorum.
    */
   public static List<JournalEvent> completedBy(
-      Agreed agreed, PersonId member, CaseFile caseFile, Assessment assessment) {
-    Map<String, Agreed> byOutcome = new LinkedHashMap<>(Map.of(agreed.to(), agreed));
+      MemberAgreed agreed, PersonId member, CaseFile caseFile, Assessment assessment) {
+    Map<String, MemberAgreed> byOutcome = new LinkedHashMap<>(Map.of(agreed.to(), agreed));
     of(caseFile, assessment, agreed).filter(responses -> isResponse(agreed)).stream()
         .flatMap(responses -> responses.latest().entrySet().stream())
         .filter(response -> !response.getKey().equals(member))

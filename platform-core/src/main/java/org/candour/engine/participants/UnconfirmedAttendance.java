@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -24,12 +24,13 @@ public record UnconfirmedAttendance(PersonId person, long sequence, Instant at, 
   public static List<UnconfirmedAttendance> in(Journal journal) {
     Set<ResponseKey> responseKeys = new HashSet<>();
     journal
-        .activeEntries(RecordAnswered.class)
+        .activeEntries(MeetingRecordAnswered.class)
         .forEach(
             k ->
                 responseKeys.add(
                     new ResponseKey(
-                        k.entry().metadata().by().person(), ((RecordAnswered) k.event()).place())));
+                        k.entry().metadata().by().person(),
+                        ((MeetingRecordAnswered) k.event()).sequence())));
     SupersededEntryCheck since = new SupersededEntryCheck(journal);
     return journal.known().stream()
         .filter(k -> k.isActive() || (k.awaitsConfirmation() && !since.isSuperseded(k)))

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.ContactDetailsSet;
 import org.candour.domain.tenancy.PersonId;
 
 /**
@@ -22,15 +22,15 @@ public record ContactDetails(Optional<String> telephone, Optional<CoverPeriod> c
 
   static ContactDetails of(Map<String, Value> answers) {
     return new ContactDetails(
-        text(answers, HowToReach.TELEPHONE),
-        text(answers, HowToReach.COVERED_BY)
+        text(answers, ContactDetailsSet.TELEPHONE),
+        text(answers, ContactDetailsSet.COVERED_BY)
             .flatMap(PersonId::of)
             .flatMap(
                 by ->
-                    day(answers, HowToReach.COVERED_FROM)
+                    day(answers, ContactDetailsSet.COVERED_FROM)
                         .flatMap(
                             from ->
-                                day(answers, HowToReach.COVERED_UNTIL)
+                                day(answers, ContactDetailsSet.COVERED_UNTIL)
                                     .map(until -> new CoverPeriod(by, from, until)))));
   }
 

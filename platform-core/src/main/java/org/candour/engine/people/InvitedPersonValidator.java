@@ -15,7 +15,7 @@ import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
 import org.candour.domain.journal.InvitationEvent.PersonInvited;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.ContactDetailsSet;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -49,7 +49,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
       decidable(confirmed.request()).ifPresent(this::confirmable);
     } else if (event instanceof AccountDeclined declined) {
       decidable(declined.request());
-    } else if (event instanceof HowToReach howToReach) {
+    } else if (event instanceof ContactDetailsSet howToReach) {
       validateContactDetails(howToReach);
     } else {
       return false;
@@ -297,7 +297,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
         || (entry.event() instanceof Appointed made && made.person().equals(invitee));
   }
 
-  private void validateContactDetails(HowToReach howToReach) {
+  private void validateContactDetails(ContactDetailsSet howToReach) {
     if (!context.isCaller(howToReach.person())) {
       result.addViolation(context.checkMayManagePeople());
     }
@@ -312,7 +312,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
             error ->
                 result.addViolation(
                     Reason.input(
-                        HowToReach.TELEPHONE,
+                        ContactDetailsSet.TELEPHONE,
                         "Enter a telephone number, like 01632 960 001 or 07700 900 982.")));
     details.cover().ifPresent(cover -> validateCover(howToReach.person(), cover));
   }
@@ -320,20 +320,22 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
   private void validateCover(PersonId person, CoverPeriod cover) {
     if (cover.by().equals(person)) {
       result.addViolation(
-          Reason.input(HowToReach.COVERED_BY, "Select a different person to provide cover."));
+          Reason.input(
+              ContactDetailsSet.COVERED_BY, "Select a different person to provide cover."));
     } else if (!hasRole(cover.by())) {
       result.addViolation(
           Reason.input(
-              HowToReach.COVERED_BY, "Select a person who has a role in this partnership."));
+              ContactDetailsSet.COVERED_BY, "Select a person who has a role in this partnership."));
     }
     if (cover.until().isBefore(cover.from())) {
       result.addViolation(
           Reason.input(
-              HowToReach.COVERED_UNTIL,
+              ContactDetailsSet.COVERED_UNTIL,
               "The end date must be the same as or after the start date."));
     } else if (cover.until().isBefore(context.today())) {
       result.addViolation(
-          Reason.input(HowToReach.COVERED_UNTIL, "The end date must be today or in the future."));
+          Reason.input(
+              ContactDetailsSet.COVERED_UNTIL, "The end date must be today or in the future."));
     }
   }
 }

@@ -14,9 +14,9 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
-import org.candour.domain.journal.CalendarEvent.DaysAnswered;
+import org.candour.domain.journal.CalendarEvent.CalendarChangeDecided;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
-import org.candour.domain.journal.CalendarEvent.DaysOpened;
+import org.candour.domain.journal.CalendarEvent.DaysReopened;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
@@ -30,7 +30,7 @@ import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
-import org.candour.domain.journal.WebhookEvent.ProgramTold;
+import org.candour.domain.journal.WebhookEvent.WebhookSwitched;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -58,7 +58,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
       new OrganisationValidator(context, result).validate(organisation);
     } else if (event instanceof HistoryEvent history) {
       validateHistory(history);
-    } else if (event instanceof ProgramTold) {
+    } else if (event instanceof WebhookSwitched) {
       if (!context.isBusinessUnit()) {
         result.addViolation(
             Reason.authority("Only the business unit can manage integrations.")
@@ -80,8 +80,8 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
     } else if (event instanceof SampleDrawn sampleDrawn) {
       SampleValidator.validate(sampleDrawn, context, result);
     } else if (event instanceof DaysClosed
-        || event instanceof DaysOpened
-        || event instanceof DaysAnswered) {
+        || event instanceof DaysReopened
+        || event instanceof CalendarChangeDecided) {
       context.closureValidator().validate(event, result);
     } else if (event instanceof ValuesErased valuesErased) {
       ErasureValidator.validate(
@@ -312,7 +312,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
   }
 
   private void validateWithdrawal(Corrected corrected) {
-    Optional<KnownEntry> known = context.people().journal().find(corrected.place());
+    Optional<KnownEntry> known = context.people().journal().find(corrected.sequence());
     boolean correctable =
         known
             .map(k -> k.event() instanceof Appointed || k.event() instanceof AppointmentEnded)
@@ -332,7 +332,7 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
             "Withdrawn without a reason.");
       }
     } else {
-      validateRestoration(corrected.place(), (AppointmentEnded) known.get().event());
+      validateRestoration(corrected.sequence(), (AppointmentEnded) known.get().event());
     }
   }
 

@@ -15,7 +15,7 @@ import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.ContactDetailsSet;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.RetentionRules;
@@ -57,7 +57,7 @@ public record PersonRecords(Roster roster, Map<PersonId, List<JournalEntry>> ent
     if (event instanceof PersonNamed personNamed) {
       return Optional.of(personNamed.person());
     }
-    if (event instanceof HowToReach howToReach) {
+    if (event instanceof ContactDetailsSet howToReach) {
       return Optional.of(howToReach.person());
     }
     if (event instanceof Appointed appointed) {

@@ -8,11 +8,11 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PolicyEvent.InterpretationConfirmed;
 import org.candour.domain.journal.PolicyEvent.PolicyApproved;
 import org.candour.domain.journal.PolicyEvent.PolicyReturned;
-import org.candour.domain.journal.PolicyEvent.PolicySent;
+import org.candour.domain.journal.PolicyEvent.PolicySubmitted;
 import org.candour.domain.journal.PolicyEvent.PolicyWithdrawn;
-import org.candour.domain.journal.PolicyEvent.ReadingConfirmed;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
@@ -29,7 +29,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
 
   /** Validates the event if it is about the policy, and returns whether it was. */
   boolean validateIfHandled(JournalEvent event) {
-    if (event instanceof PolicySent policySent) {
+    if (event instanceof PolicySubmitted policySent) {
       validateSubmission(policySent);
     } else if (event instanceof PolicyApproved policyApproved) {
       validateApproval(policyApproved);
@@ -37,7 +37,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
       validateReturn(policyReturned);
     } else if (event instanceof PolicyWithdrawn policyWithdrawn) {
       validateWithdrawal(policyWithdrawn);
-    } else if (event instanceof ReadingConfirmed readingConfirmed) {
+    } else if (event instanceof InterpretationConfirmed readingConfirmed) {
       validateConfirmation(readingConfirmed);
     } else {
       return false;
@@ -54,7 +54,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
     result.addViolation(reason);
   }
 
-  private void validateSubmission(PolicySent policySent) {
+  private void validateSubmission(PolicySubmitted policySent) {
     requireBusinessUnit("Only the business unit can change the policy.");
     waiting()
         .ifPresent(
@@ -77,7 +77,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
   }
 
   /** Version numbers must increase, and no two versions may be scheduled for the same day. */
-  private void checkNumberAndDateFree(PolicySent policySent) {
+  private void checkNumberAndDateFree(PolicySubmitted policySent) {
     if (policySent.from().isAfter(context.today()) || !context.people().withoutCases()) {
       EffectiveDateCheck.of(context.people().frameworks(), policySent.from())
           .forEach(this::against);
@@ -213,7 +213,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
     }
   }
 
-  private void validateConfirmation(ReadingConfirmed readingConfirmed) {
+  private void validateConfirmation(InterpretationConfirmed readingConfirmed) {
     requireBusinessUnit("Only the business unit can confirm an interpretation.");
     boolean read =
         Optional.ofNullable(context.current().rules().get(readingConfirmed.rule()))

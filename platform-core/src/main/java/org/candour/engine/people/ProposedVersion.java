@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PolicyEvent.PolicyApproved;
 import org.candour.domain.journal.PolicyEvent.PolicyReturned;
-import org.candour.domain.journal.PolicyEvent.PolicySent;
+import org.candour.domain.journal.PolicyEvent.PolicySubmitted;
 import org.candour.domain.journal.PolicyEvent.PolicyWithdrawn;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
@@ -19,7 +19,7 @@ import org.candour.domain.tenancy.PersonId;
  * @param withdrawal the entry that withdrew it after approval
  */
 public record ProposedVersion(
-    PolicySent sent,
+    PolicySubmitted sent,
     JournalEntry entry,
     Optional<JournalEntry> answer,
     Optional<JournalEntry> withdrawal) {
@@ -28,7 +28,7 @@ public record ProposedVersion(
   public static List<ProposedVersion> in(List<JournalEntry> journal) {
     List<ProposedVersion> all = new ArrayList<>();
     for (JournalEntry entry : journal) {
-      if (entry.event() instanceof PolicySent policySent) {
+      if (entry.event() instanceof PolicySubmitted policySent) {
         all.add(new ProposedVersion(policySent, entry, Optional.empty(), Optional.empty()));
       } else if (entry.event() instanceof PolicyApproved
           || entry.event() instanceof PolicyReturned) {

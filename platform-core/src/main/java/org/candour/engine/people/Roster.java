@@ -23,7 +23,7 @@ import org.candour.domain.journal.InvitationEvent.AccountChanged;
 import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
 import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
 import org.candour.domain.journal.InvitationEvent.PersonInvited;
-import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.ContactDetailsSet;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.cases.ReferralValidator;
@@ -110,7 +110,7 @@ public record Roster(
       } else if (known.event() instanceof AppointmentEnded appointmentEnded && !known.withdrawn()) {
         held.computeIfPresent(
             appointmentEnded.appointment(), (id, before) -> ended(before, known, appointmentEnded));
-      } else if (known.event() instanceof HowToReach howToReach) {
+      } else if (known.event() instanceof ContactDetailsSet howToReach) {
         reaches.put(howToReach.person(), ContactDetails.of(howToReach.answers()));
       } else if (known.event() instanceof InvitationAccepted invitationAccepted) {
         transferToAccount(names, invitationAccepted);

@@ -29,7 +29,7 @@ public record Attribution(String source, String date) {
                     later.isActive()
                         && !later.entry().isRedaction()
                         && later.event() instanceof CorrectionEvent.Corrected correction
-                        && correction.place() == entry.sequence()
+                        && correction.sequence() == entry.sequence()
                         && correction.field().equals(question))
             .reduce((earlier, later) -> later)
             .map(later -> ", corrected " + LondonTime.format(later.happened().day()))

@@ -87,7 +87,7 @@ public final class MeetingRecords {
             .findFirst()
             .orElse(null);
     if (event instanceof CorrectionEvent.Corrected redaction) {
-      return casesOf(new Erasure(redaction.place(), value.field(), value.value()), entries);
+      return casesOf(new Erasure(redaction.sequence(), value.field(), value.value()), entries);
     }
     Set<String> cases = new TreeSet<>();
     for (JournalEntry entry : entries) {
@@ -105,7 +105,8 @@ public final class MeetingRecords {
     if (event instanceof BusinessEvent business) {
       return business.namedMeeting();
     }
-    if (event instanceof MeetingEvent meeting && !(event instanceof MeetingEvent.MeetingAnswered)) {
+    if (event instanceof MeetingEvent meeting
+        && !(event instanceof MeetingEvent.MeetingInvitationAnswered)) {
       return Optional.of(meeting.meeting());
     }
     if (event instanceof MinutesEvent minutes) {

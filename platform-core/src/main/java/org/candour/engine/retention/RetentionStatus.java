@@ -15,7 +15,7 @@ import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
-import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.journal.RetentionEvent.HoldLifted;
 import org.candour.domain.journal.RetentionEvent.HoldPlaced;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
@@ -85,7 +85,7 @@ public record RetentionStatus(
     for (JournalEntry entry : entries) {
       if (entry.effective() && entry.event() instanceof MeetingCalled meetingCalled) {
         day = Optional.of(meetingCalled.startsAt().day());
-      } else if (entry.effective() && entry.event() instanceof MeetingMoved meetingMoved) {
+      } else if (entry.effective() && entry.event() instanceof MeetingRescheduled meetingMoved) {
         day = Optional.of(meetingMoved.startsAt().day());
       }
     }
@@ -148,7 +148,9 @@ public record RetentionStatus(
     if (event instanceof ValuesErased valuesErased) {
       return valuesErased.erased().stream().findFirst().map(Erasure::place);
     }
-    return event instanceof Corrected corrected ? Optional.of(corrected.place()) : Optional.empty();
+    return event instanceof Corrected corrected
+        ? Optional.of(corrected.sequence())
+        : Optional.empty();
   }
 
   /** The entry that erased a record at the end of its retention period, if there is one. */

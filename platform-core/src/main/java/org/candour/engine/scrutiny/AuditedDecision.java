@@ -120,7 +120,7 @@ public record AuditedDecision(ReviewStatus review, StepStatus status) {
     long decided = status.sequence().orElseThrow();
     for (JournalEntry entry : journal) {
       if (entry.event() instanceof CorrectionEvent.Corrected corrected
-          ? sequences.contains(corrected.place()) && entry.sequence() < decided
+          ? sequences.contains(corrected.sequence()) && entry.sequence() < decided
           : entry.sequence() < decided && isPaper(entry.event())) {
         papers.add(entry);
         sequences.add(entry.sequence());

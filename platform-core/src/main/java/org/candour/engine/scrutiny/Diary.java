@@ -27,7 +27,7 @@ public final class Diary {
             entry.sequence(),
             new Entry(entry.sequence(), entry.metadata().by().person(), added, planned));
       } else if (entry.event() instanceof ScrutinyAuditEvent.DiaryEntryRemoved removed) {
-        entries.remove(removed.place());
+        entries.remove(removed.sequence());
       }
     }
     return List.copyOf(entries.values());

@@ -20,7 +20,7 @@ import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
@@ -112,7 +112,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
             Concern.OVERRIDDEN,
             days(entries, k -> isFlagged(k.entry(), EntryFlag.Kind.OVERRIDDEN)),
             Concern.EXTENDED,
-            days(entries, k -> k.isActive() && k.event() instanceof Extended),
+            days(entries, k -> k.isActive() && k.event() instanceof DeadlineExtended),
             Concern.UNANSWERED,
             Collections.nCopies(countUnanswered(review, challenges), review.opened().day())));
   }

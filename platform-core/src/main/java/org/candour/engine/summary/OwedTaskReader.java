@@ -168,15 +168,15 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
             () ->
                 entries.stream()
                     .map(KnownEntry::event)
-                    .filter(ProgressEvent.Extended.class::isInstance)
-                    .map(ProgressEvent.Extended.class::cast)
+                    .filter(ProgressEvent.DeadlineExtended.class::isInstance)
+                    .map(ProgressEvent.DeadlineExtended.class::cast)
                     .filter(
                         set ->
                             due.calculation().isEmpty()
                                 && set.review().equals(due.review())
                                 && set.step().equals(due.step())
                                 && set.rule().equals(due.rule().id().value()))
-                    .map(ProgressEvent.Extended::until)
+                    .map(ProgressEvent.DeadlineExtended::until)
                     .findFirst())
         .filter(current::isAfter)
         .orElse(current);

@@ -141,12 +141,12 @@ record MeetingTasks(Journal journal, Facts facts, ReviewStatus review) {
                     .filter(event -> ReviewStepKey.from(event).equals(key))
                     .filter(
                         event ->
-                            event instanceof ProgressEvent.SittingPlanned
+                            event instanceof ProgressEvent.DecisionScheduled
                                 || event instanceof DecisionEvent.DisagreementRaised
                                 || event instanceof DecisionEvent.DisagreementEscalated
                                 || ReviewJournalIndex.outcomeOf(event).isPresent())
                     .reduce((earlier, later) -> later)
-                    .filter(ProgressEvent.SittingPlanned.class::isInstance)
+                    .filter(ProgressEvent.DecisionScheduled.class::isInstance)
                     .isPresent());
   }
 

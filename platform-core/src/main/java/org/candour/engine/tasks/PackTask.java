@@ -53,7 +53,7 @@ public final class PackTask {
     LocalDate from = starts.day().minusDays(NOTICE_DAYS);
     Instant until = starts.dayOnly() ? LondonTime.endOf(starts.day()) : starts.start();
     return journal
-        .active(ProgressEvent.SittingPlanned.class)
+        .active(ProgressEvent.DecisionScheduled.class)
         .filter(planned -> planned.review().equals(review.review()) && planned.step().equals(step))
         .reduce((earlier, later) -> later)
         .filter(planned -> isOutstanding(journal, review, step, planned.meeting()))

@@ -2,23 +2,23 @@ package org.candour.engine.text;
 
 import java.util.Objects;
 import org.candour.domain.journal.AccessEvent;
-import org.candour.domain.journal.AccessEvent.AccessAsked;
-import org.candour.domain.journal.AccessEvent.AccessEnded;
-import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.AccessDecisionApproved;
+import org.candour.domain.journal.AccessEvent.AccessGranted;
 import org.candour.domain.journal.AccessEvent.AccessRefused;
-import org.candour.domain.journal.AccessEvent.AnswerAgreed;
+import org.candour.domain.journal.AccessEvent.AccessRequested;
+import org.candour.domain.journal.AccessEvent.AccessRevoked;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
 import org.candour.domain.journal.AccessEvent.ConflictEnded;
 import org.candour.domain.journal.AccessEvent.DeclarationsMade;
-import org.candour.domain.journal.AccessEvent.TakesPart;
-import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
+import org.candour.domain.journal.AccessEvent.RepresentativeAdded;
+import org.candour.domain.journal.AccessEvent.RepresentativeRemoved;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.InvitedPerson;
 
 /** Describes entries about access to a case. */
 record AccessEntryFormatter(CaseNames names) {
   EntryText text(AccessEvent event) {
-    if (event instanceof TakesPart takesPart) {
+    if (event instanceof RepresentativeAdded takesPart) {
       return EntryText.of(
           (takesPart.contact() ? "Contact for " : "Representative of ")
               + FrameworkNames.agency(names.framework(), takesPart.agency())
@@ -34,7 +34,7 @@ record AccessEntryFormatter(CaseNames names) {
               + " joined: "
               + names.person(joined.person()));
     }
-    if (event instanceof TakesPartNoLonger takesPartNoLonger) {
+    if (event instanceof RepresentativeRemoved takesPartNoLonger) {
       return EntryText.of(
           "No longer represents "
               + FrameworkNames.agency(names.framework(), takesPartNoLonger.agency())
@@ -54,10 +54,10 @@ record AccessEntryFormatter(CaseNames names) {
           "Declaration made: " + names.person(declarationsMade.person()),
           declared(declarationsMade));
     }
-    if (event instanceof AccessAsked accessAsked) {
+    if (event instanceof AccessRequested accessAsked) {
       return EntryText.of(names.person(accessAsked.person()) + " requested access to the case");
     }
-    if (event instanceof AccessGiven accessGiven) {
+    if (event instanceof AccessGranted accessGiven) {
       return EntryText.of(
           names.person(accessGiven.person()) + " was granted access to the case",
           "Access ends after " + LondonTime.format(accessGiven.until()) + ".");
@@ -65,18 +65,18 @@ record AccessEntryFormatter(CaseNames names) {
     if (event instanceof AccessRefused accessRefused) {
       return EntryText.of("Access request refused: " + names.person(accessRefused.person()));
     }
-    if (event instanceof AnswerAgreed answerAgreed) {
+    if (event instanceof AccessDecisionApproved answerAgreed) {
       return EntryText.of(
           "Agreed: " + agreed(answerAgreed) + EntryText.untilSuffix(answerAgreed.until()),
           "Individual agreement by one member.");
     }
-    if (event instanceof AccessEnded accessEnded) {
+    if (event instanceof AccessRevoked accessEnded) {
       return EntryText.of("Access ended: " + names.person(accessEnded.person()));
     }
     return EntryText.GENERIC;
   }
 
-  private String agreed(AnswerAgreed answerAgreed) {
+  private String agreed(AccessDecisionApproved answerAgreed) {
     return switch (answerAgreed.act()) {
       case GIVE -> names.person(answerAgreed.person()) + " can see the case";
       case REFUSE ->

@@ -46,7 +46,7 @@ record ActionEntryFormatter(CaseNames names) {
     if (event instanceof ActionChanged actionChanged) {
       return EntryText.of(
           "Action " + number(actionChanged.action()) + " changed",
-          ownerAndDeadline(actionChanged.agency(), actionChanged.by()));
+          ownerAndDeadline(actionChanged.agency(), actionChanged.dueOn()));
     }
     if (event instanceof ActionAnswered actionAnswered) {
       return EntryText.of(
@@ -94,7 +94,7 @@ record ActionEntryFormatter(CaseNames names) {
         "Action " + number(actionAgreed.action()) + " agreed",
         "",
         Stream.of(
-                List.of(ownerAndDeadline(actionAgreed.agency(), actionAgreed.by())),
+                List.of(ownerAndDeadline(actionAgreed.agency(), actionAgreed.dueOn())),
                 answers.isEmpty() ? List.<String>of() : List.of(answers),
                 List.of(origin(actionAgreed.review(), actionAgreed.step())))
             .flatMap(List::stream)

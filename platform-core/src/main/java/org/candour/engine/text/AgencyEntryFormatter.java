@@ -32,7 +32,7 @@ record AgencyEntryFormatter(CaseNames names) {
                 .map(step -> step.labels().task().orElse(step.name()))
                 .orElse(agenciesAsked.step()),
         agencyNames(agenciesAsked.agencies())
-            + agenciesAsked.by().map(day -> " to reply by " + LondonTime.format(day)).orElse("")
+            + agenciesAsked.dueOn().map(day -> " to reply by " + LondonTime.format(day)).orElse("")
             + ".");
   }
 

@@ -93,7 +93,7 @@ public record CaseEntryFormatter(
 
   private EntryText text(JournalEntry entry) {
     if (entry.event() instanceof CorrectionEvent.Corrected redaction && entry.isRedaction()) {
-      return EntryText.of("Erased words were removed from entry " + redaction.place());
+      return EntryText.of("Erased words were removed from entry " + redaction.sequence());
     }
     if (entry.event() instanceof FamilyEvent event
         && DeathEntryFormatter.describes(event)
@@ -206,7 +206,8 @@ public record CaseEntryFormatter(
       history.stream()
           .filter(
               earlier ->
-                  earlier.sequence() == correction.place() && earlier.sequence() < entry.sequence())
+                  earlier.sequence() == correction.sequence()
+                      && earlier.sequence() < entry.sequence())
           .flatMap(earlier -> unlabelledFields(earlier).stream())
           .filter(f -> f.id().equals(correction.field()) && values.containsKey(f.id()))
           .forEach(fields::add);

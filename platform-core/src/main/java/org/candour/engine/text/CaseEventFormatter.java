@@ -5,7 +5,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseLinkEvent;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent;
@@ -119,7 +119,7 @@ final class CaseEventFormatter {
     if (event instanceof ErasureEvent erasureEvent) {
       return new ErasureEntryFormatter(names).text(erasureEvent);
     }
-    if (event instanceof GoesByVersion version) {
+    if (event instanceof CaseMigrated version) {
       return EntryText.of(
           "Moved to version " + version.version() + " of the policy",
           "Earlier entries still follow the previous version.");

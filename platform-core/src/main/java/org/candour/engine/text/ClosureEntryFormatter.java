@@ -2,9 +2,9 @@ package org.candour.engine.text;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.domain.journal.CalendarEvent.DaysAnswered;
+import org.candour.domain.journal.CalendarEvent.CalendarChangeDecided;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
-import org.candour.domain.journal.CalendarEvent.DaysOpened;
+import org.candour.domain.journal.CalendarEvent.DaysReopened;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.time.LondonTime;
@@ -17,16 +17,16 @@ record ClosureEntryFormatter(List<JournalEntry> history) {
     if (event instanceof DaysClosed daysClosed) {
       return Optional.of("Non-working days added: " + days(daysClosed));
     }
-    if (event instanceof DaysOpened daysOpened) {
-      return Optional.of("Non-working days removed: " + closedDays(daysOpened.place()));
+    if (event instanceof DaysReopened daysOpened) {
+      return Optional.of("Non-working days removed: " + closedDays(daysOpened.sequence()));
     }
-    if (event instanceof DaysAnswered daysAnswered) {
+    if (event instanceof CalendarChangeDecided daysAnswered) {
       return Optional.of(
           (daysAnswered.agreed() ? "Change approved" : "Change rejected")
               + ", entry "
-              + daysAnswered.place()
+              + daysAnswered.sequence()
               + ": "
-              + closedDays(daysAnswered.place()));
+              + closedDays(daysAnswered.sequence()));
     }
     return Optional.empty();
   }
@@ -43,11 +43,11 @@ record ClosureEntryFormatter(List<JournalEntry> history) {
     return history.stream()
         .filter(
             e ->
-                e.event() instanceof DaysAnswered daysAnswered
-                    && daysAnswered.place() == entry.sequence())
+                e.event() instanceof CalendarChangeDecided daysAnswered
+                    && daysAnswered.sequence() == entry.sequence())
         .map(
             e ->
-                ((DaysAnswered) e.event()).agreed()
+                ((CalendarChangeDecided) e.event()).agreed()
                     ? "Approved in entry " + e.sequence() + "."
                     : "Rejected in entry " + e.sequence() + ", so it never took effect.")
         .findFirst();
@@ -66,7 +66,9 @@ record ClosureEntryFormatter(List<JournalEntry> history) {
     if (event instanceof DaysClosed closed) {
       return days(closed);
     }
-    return event instanceof DaysOpened opened ? closedDays(opened.place()) : "dates not available";
+    return event instanceof DaysReopened opened
+        ? closedDays(opened.sequence())
+        : "dates not available";
   }
 
   private static String days(DaysClosed daysClosed) {

@@ -28,7 +28,8 @@ record CommissionEntryFormatter(CaseNames names) {
       return EntryText.of(
           "Written request sent to the reviewer",
           "",
-          asked.by().map(day -> "Reply due by " + LondonTime.format(day) + ".").stream().toList());
+          asked.dueOn().map(day -> "Reply due by " + LondonTime.format(day) + ".").stream()
+              .toList());
     }
     return EntryText.of(
         event instanceof CommissionEvent.ReviewerRemoved

@@ -33,7 +33,7 @@ record ContactEntryFormatter(CaseNames names, Journal history) {
       return "Contact recorded: " + names.step(made.review(), made.step());
     }
     if (event instanceof ContactEvent.PromiseMade promise) {
-      return "Promise made to the family, due " + LondonTime.format(promise.by());
+      return "Promise made to the family, due " + LondonTime.format(promise.dueOn());
     }
     if (event instanceof ContactEvent.PromiseClosed) {
       return "Promise to the family closed";

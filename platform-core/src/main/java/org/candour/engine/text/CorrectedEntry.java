@@ -19,7 +19,7 @@ public record CorrectedEntry(JournalEntry entry, List<JournalEntry> history) {
   private List<JournalEntry> corrections() {
     return history.stream()
         .filter(JournalEntry::effective)
-        .filter(e -> e.event() instanceof Corrected c && c.place() == entry.sequence())
+        .filter(e -> e.event() instanceof Corrected c && c.sequence() == entry.sequence())
         .toList();
   }
 

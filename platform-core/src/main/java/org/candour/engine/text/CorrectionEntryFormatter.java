@@ -2,25 +2,26 @@ package org.candour.engine.text;
 
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 
 /** Describes corrections and responses to a meeting's record. */
 record CorrectionEntryFormatter(CaseNames names) {
   EntryText text(CorrectionEvent event) {
-    if (event instanceof RecordAnswered recordAnswered) {
+    if (event instanceof MeetingRecordAnswered recordAnswered) {
       return EntryText.of(
           "Meeting record in entry "
-              + recordAnswered.place()
+              + recordAnswered.sequence()
               + ": "
               + responseText(recordAnswered.answer()));
     }
     if (event instanceof Corrected corrected) {
-      return EntryText.of("Entry " + corrected.place() + " corrected", corrects(corrected.field()));
+      return EntryText.of(
+          "Entry " + corrected.sequence() + " corrected", corrects(corrected.field()));
     }
     return EntryText.GENERIC;
   }
 
-  private static String responseText(RecordAnswered.Answer answer) {
+  private static String responseText(MeetingRecordAnswered.Answer answer) {
     return switch (answer) {
       case RIGHT -> "confirmed";
       case CONFIRMED -> "confirmed";

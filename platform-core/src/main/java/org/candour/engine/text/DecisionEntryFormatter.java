@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewStepKey;
@@ -56,7 +56,7 @@ record DecisionEntryFormatter(CaseNames names) {
           disagreementSettled.step(),
           settled(disagreementSettled));
     }
-    if (event instanceof Agreed agreed) {
+    if (event instanceof MemberAgreed agreed) {
       return EntryText.of(
           "Agreed: " + agreed(agreed),
           agreed.step(),
@@ -70,8 +70,8 @@ record DecisionEntryFormatter(CaseNames names) {
     return EntryText.GENERIC;
   }
 
-  private String agreed(Agreed agreed) {
-    return agreed.act() == Agreed.Act.EXTEND
+  private String agreed(MemberAgreed agreed) {
+    return agreed.act() == MemberAgreed.Act.EXTEND
         ? "an extension for “"
             + names.step(agreed.review(), agreed.step())
             + "”"
@@ -151,7 +151,7 @@ record DecisionEntryFormatter(CaseNames names) {
         .filter(Step.Decision.class::isInstance)
         .flatMap(s -> ((Step.Decision) s).escalationPath())
         .map(names.framework().escalationPaths()::get)
-        .flatMap(path -> path.from(disagreementEscalated.rung(), names.assessment().facts()))
+        .flatMap(path -> path.from(disagreementEscalated.level(), names.assessment().facts()))
         .flatMap(level -> level.owner())
         .map(owner -> "Escalated to " + owner.name() + ".");
   }

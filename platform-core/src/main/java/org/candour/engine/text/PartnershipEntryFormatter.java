@@ -25,7 +25,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.PersonEvent;
-import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.ContactDetailsSet;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.journal.PrivacyDetail;
 import org.candour.domain.journal.PrivacyEvent;
@@ -35,7 +35,7 @@ import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.RetentionEvent.HoldPlaced;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
-import org.candour.domain.journal.WebhookEvent.ProgramTold;
+import org.candour.domain.journal.WebhookEvent.WebhookSwitched;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
@@ -59,10 +59,10 @@ public record PartnershipEntryFormatter(
           PersonNamed.ADDRESS,
           AccountConfirmationRequested.NAME,
           AccountConfirmationRequested.ADDRESS,
-          HowToReach.TELEPHONE,
-          HowToReach.COVERED_BY,
-          HowToReach.COVERED_FROM,
-          HowToReach.COVERED_UNTIL,
+          ContactDetailsSet.TELEPHONE,
+          ContactDetailsSet.COVERED_BY,
+          ContactDetailsSet.COVERED_FROM,
+          ContactDetailsSet.COVERED_UNTIL,
           OrganisationEvent.OrganisationRecorded.MAILBOX,
           Corrected.WITHDRAWN,
           "reason",
@@ -78,13 +78,13 @@ public record PartnershipEntryFormatter(
           "Name on the account",
           AccountConfirmationRequested.ADDRESS,
           "Email address of the account",
-          HowToReach.TELEPHONE,
+          ContactDetailsSet.TELEPHONE,
           "Telephone",
-          HowToReach.COVERED_BY,
+          ContactDetailsSet.COVERED_BY,
           "Covered by",
-          HowToReach.COVERED_FROM,
+          ContactDetailsSet.COVERED_FROM,
           "Cover starts",
-          HowToReach.COVERED_UNTIL,
+          ContactDetailsSet.COVERED_UNTIL,
           "Cover ends",
           "reason",
           "Reason",
@@ -170,16 +170,16 @@ public record PartnershipEntryFormatter(
     if (event instanceof DatabaseRestored) {
       return "Restored from a backup";
     }
-    if (event instanceof ProgramTold programTold) {
+    if (event instanceof WebhookSwitched programTold) {
       return programTold.server()
-          + (programTold.told() ? " added as an integration" : " removed as an integration");
+          + (programTold.enabled() ? " added as an integration" : " removed as an integration");
     }
     Optional<String> policy = PolicyEntryFormatter.title(event);
     if (policy.isPresent()) {
       return policy.get();
     }
     return event instanceof Corrected corrected
-        ? "Entry " + corrected.place() + " withdrawn"
+        ? "Entry " + corrected.sequence() + " withdrawn"
         : closures().title(event).orElse("Recorded");
   }
 
@@ -193,7 +193,7 @@ public record PartnershipEntryFormatter(
     if (event instanceof InvitationWithdrawn invitationWithdrawn) {
       return Optional.of("Invitation withdrawn: " + name(invitationWithdrawn.person()));
     }
-    return event instanceof HowToReach howToReach
+    return event instanceof ContactDetailsSet howToReach
         ? Optional.of("Contact details updated: " + name(howToReach.person()))
         : Optional.empty();
   }
@@ -240,7 +240,7 @@ public record PartnershipEntryFormatter(
     if (event instanceof InvitationWithdrawn) {
       return List.of("Their invitation link no longer works.");
     }
-    if (event instanceof HowToReach howToReach) {
+    if (event instanceof ContactDetailsSet howToReach) {
       return howToReach.answers().isEmpty()
           ? List.of("Telephone and cover details removed.")
           : contactDetails(howToReach);
@@ -298,8 +298,8 @@ public record PartnershipEntryFormatter(
     if (event instanceof DatabaseRestored databaseRestored) {
       return restoreDetails(databaseRestored);
     }
-    if (event instanceof ProgramTold programTold) {
-      return programTold.told()
+    if (event instanceof WebhookSwitched programTold) {
+      return programTold.enabled()
           ? webhookDetails(programTold)
           : List.of("It will receive no further notifications.");
     }
@@ -317,7 +317,7 @@ public record PartnershipEntryFormatter(
         .orElse(List.of("It was entered by mistake."));
   }
 
-  private static List<String> webhookDetails(ProgramTold programTold) {
+  private static List<String> webhookDetails(WebhookSwitched programTold) {
     return Stream.concat(
             Stream.of("The integration receives only the case reference and a link when:"),
             Arrays.stream(ChangeKind.values())
@@ -349,12 +349,12 @@ public record PartnershipEntryFormatter(
     return sentences;
   }
 
-  private List<String> contactDetails(HowToReach howToReach) {
+  private List<String> contactDetails(ContactDetailsSet howToReach) {
     return Stream.of(
-            HowToReach.TELEPHONE,
-            HowToReach.COVERED_BY,
-            HowToReach.COVERED_FROM,
-            HowToReach.COVERED_UNTIL)
+            ContactDetailsSet.TELEPHONE,
+            ContactDetailsSet.COVERED_BY,
+            ContactDetailsSet.COVERED_FROM,
+            ContactDetailsSet.COVERED_UNTIL)
         .flatMap(
             field ->
                 Optional.ofNullable(howToReach.answers().get(field))
@@ -430,7 +430,7 @@ public record PartnershipEntryFormatter(
   /** Formats an answer's value. */
   public String formatValue(String field, Value value) {
     Field asked = framework.appointmentQuestions().get(field);
-    if (field.equals(HowToReach.COVERED_BY) && value.open() instanceof Value.Text by) {
+    if (field.equals(ContactDetailsSet.COVERED_BY) && value.open() instanceof Value.Text by) {
       return names.getOrDefault(by.text(), by.text());
     }
     return asked == null ? value.open().displayText() : asked.displayText(value);
@@ -439,7 +439,9 @@ public record PartnershipEntryFormatter(
   private Optional<JournalEntry> withdrawal(JournalEntry entry) {
     return history.stream()
         .filter(
-            e -> e.event() instanceof Corrected corrected && corrected.place() == entry.sequence())
+            e ->
+                e.event() instanceof Corrected corrected
+                    && corrected.sequence() == entry.sequence())
         .filter(JournalEntry::effective)
         .findFirst();
   }

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PolicyEvent.InterpretationConfirmed;
 import org.candour.domain.journal.PolicyEvent.PolicyApproved;
 import org.candour.domain.journal.PolicyEvent.PolicyReturned;
-import org.candour.domain.journal.PolicyEvent.PolicySent;
+import org.candour.domain.journal.PolicyEvent.PolicySubmitted;
 import org.candour.domain.journal.PolicyEvent.PolicyWithdrawn;
-import org.candour.domain.journal.PolicyEvent.ReadingConfirmed;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -19,7 +19,7 @@ final class PolicyEntryFormatter {
 
   /** Returns the title, or empty if the event is not about the policy. */
   static Optional<String> title(JournalEvent event) {
-    if (event instanceof PolicySent policySent) {
+    if (event instanceof PolicySubmitted policySent) {
       return Optional.of("Version " + policySent.version() + " of the policy sent for approval");
     }
     if (event instanceof PolicyApproved policyApproved) {
@@ -30,7 +30,7 @@ final class PolicyEntryFormatter {
       return Optional.of(
           "Version " + policyReturned.version() + " of the policy returned for changes");
     }
-    if (event instanceof ReadingConfirmed) {
+    if (event instanceof InterpretationConfirmed) {
       return Optional.of("Policy interpretation confirmed");
     }
     return event instanceof PolicyWithdrawn policyWithdrawn
@@ -39,7 +39,7 @@ final class PolicyEntryFormatter {
   }
 
   static Optional<List<String>> details(JournalEvent event, Function<PersonId, String> name) {
-    if (event instanceof PolicySent policySent) {
+    if (event instanceof PolicySubmitted policySent) {
       return Optional.of(
           List.of(
               "Takes effect on " + LondonTime.format(policySent.from()) + ".",
@@ -54,7 +54,7 @@ final class PolicyEntryFormatter {
     if (event instanceof PolicyReturned policyReturned) {
       return Optional.of(List.of(hashSentence(policyReturned.text())));
     }
-    if (event instanceof ReadingConfirmed readingConfirmed) {
+    if (event instanceof InterpretationConfirmed readingConfirmed) {
       return Optional.of(
           List.of(
               "Rule "

@@ -3,11 +3,11 @@ package org.candour.engine.text;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.ProgressEvent.DayPlanned;
-import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
+import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
+import org.candour.domain.journal.ProgressEvent.DecisionUnscheduled;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
-import org.candour.domain.journal.ProgressEvent.SittingCalledOff;
-import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.journal.ProgressEvent.StepDatePlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
@@ -40,22 +40,22 @@ record ProgressEntryFormatter(CaseNames names) {
       return EntryText.of(
           "Meeting pack sent: " + names.step(sent.review(), sent.step()), sent.step(), List.of());
     }
-    if (event instanceof SittingPlanned sittingPlanned) {
+    if (event instanceof DecisionScheduled sittingPlanned) {
       return planned(sittingPlanned);
     }
-    if (event instanceof DayPlanned dayPlanned) {
+    if (event instanceof StepDatePlanned dayPlanned) {
       return EntryText.of(
           "Date set: " + names.step(dayPlanned.review(), dayPlanned.step()),
           dayPlanned.step(),
           List.of(dayPlanned.on().displayText() + "."));
     }
-    if (event instanceof Extended extended) {
+    if (event instanceof DeadlineExtended extended) {
       return EntryText.of(
           "Deadline extended: " + names.step(extended.review(), extended.step()),
           extended.step(),
           List.of("Now due by the end of " + LondonTime.format(extended.until()) + "."));
     }
-    if (event instanceof SittingCalledOff sittingCalledOff) {
+    if (event instanceof DecisionUnscheduled sittingCalledOff) {
       return EntryText.of(
           "Meeting cancelled: " + names.step(sittingCalledOff.review(), sittingCalledOff.step()),
           FrameworkNames.body(names.framework(), sittingCalledOff.body()) + ".");
@@ -98,7 +98,7 @@ record ProgressEntryFormatter(CaseNames names) {
         names.completedStep(stepDone.review(), stepDone.step()), stepDone.step(), sentences);
   }
 
-  private EntryText planned(SittingPlanned sittingPlanned) {
+  private EntryText planned(DecisionScheduled sittingPlanned) {
     return EntryText.of(
         "Meeting booked: " + names.step(sittingPlanned.review(), sittingPlanned.step()),
         FrameworkNames.body(names.framework(), sittingPlanned.body())

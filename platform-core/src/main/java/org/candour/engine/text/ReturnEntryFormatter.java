@@ -12,7 +12,7 @@ record ReturnEntryFormatter(CaseNames names) {
     if (event instanceof ReturnEvent.ReturnClosed) {
       return EntryText.of("Request closed: return not received", agency + ".");
     }
-    if (event instanceof ReturnEvent.MoreTimeAsked asked) {
+    if (event instanceof ReturnEvent.MoreTimeRequested asked) {
       return EntryText.of(
           "More time requested",
           agency + " asked for until " + LondonTime.format(asked.until()) + ".");
@@ -27,7 +27,7 @@ record ReturnEntryFormatter(CaseNames names) {
     if (event instanceof ReturnEvent.ReturnProposalAnswered answered) {
       return EntryText.of(
           answered.agreed() ? "Agency’s request agreed" : "Agency’s request declined",
-          agency + " asked in entry " + answered.place() + ".");
+          agency + " asked in entry " + answered.sequence() + ".");
     }
     ReturnEvent.ReturnRestricted restricted = (ReturnEvent.ReturnRestricted) event;
     return EntryText.of(

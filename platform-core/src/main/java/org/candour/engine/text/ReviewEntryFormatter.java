@@ -3,7 +3,7 @@ package org.candour.engine.text;
 import java.util.Optional;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
-import org.candour.domain.journal.ReviewEvent.CaseSetAside;
+import org.candour.domain.journal.ReviewEvent.CaseVoided;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Referrer;
@@ -24,13 +24,13 @@ record ReviewEntryFormatter(CaseNames names) {
     if (event instanceof ReviewOpened reviewOpened) {
       return opened(reviewOpened);
     }
-    if (event instanceof CaseSetAside caseSetAside) {
+    if (event instanceof CaseVoided caseSetAside) {
       return EntryText.of(
           "Opened by mistake",
           caseSetAside.instead().map(other -> "The correct case is " + other + ".").stream()
               .toArray(String[]::new));
     }
-    if (event instanceof ReviewEvent.ReviewSetAside ended) {
+    if (event instanceof ReviewEvent.ReviewEndedEarly ended) {
       return EntryText.of(
           "Review ended: " + typeOf(ended.review()),
           ended

@@ -14,7 +14,7 @@ final class ScrutinyEntryFormatter {
     }
     if (event instanceof ChallengeAnswered challengeAnswered) {
       return EntryText.of(
-          "Response to the challenge in entry " + challengeAnswered.place() + " recorded");
+          "Response to the challenge in entry " + challengeAnswered.sequence() + " recorded");
     }
     return EntryText.GENERIC;
   }

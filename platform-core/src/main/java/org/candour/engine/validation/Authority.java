@@ -16,11 +16,11 @@ import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
-import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
@@ -60,8 +60,8 @@ public record Authority(Optional<Framework> framework, Appointments appointments
     JournalEvent event = entry.event();
     boolean word =
         event instanceof EndorsementGiven
-            || event instanceof Agreed
-            || event instanceof RecordAnswered
+            || event instanceof MemberAgreed
+            || event instanceof MeetingRecordAnswered
             || (((event instanceof DecisionMade made && made.agreedBy().isEmpty())
                     || event instanceof DisagreementSettled)
                 && event.basedOnSitting().isEmpty());

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -31,11 +31,11 @@ public record KnownEntry(
           new KnownEntry(entry, entry.event(), entry.metadata().happened(), false, false);
       known.add(next);
       if (entry.event() instanceof Corrected correction && entry.effective()) {
-        replace(known, correction.place(), earlier -> earlier.corrected(correction))
+        replace(known, correction.sequence(), earlier -> earlier.corrected(correction))
             .filter(KnownEntry::withdrawn)
             .flatMap(KnownEntry::confirmedBy)
             .ifPresent(sequence -> replace(known, sequence, earlier -> earlier.confirmed(false)));
-      } else if (entry.event() instanceof RecordAnswered) {
+      } else if (entry.event() instanceof MeetingRecordAnswered) {
         confirmedBy(next)
             .ifPresent(sequence -> replace(known, sequence, earlier -> earlier.confirmed(true)));
       }
@@ -57,9 +57,9 @@ public record KnownEntry(
 
   /** Returns the sequence number of the entry that this one confirms, if any. */
   private static Optional<Long> confirmedBy(KnownEntry known) {
-    return known.event() instanceof RecordAnswered recordAnswered
-            && recordAnswered.answer() == RecordAnswered.Answer.CONFIRMED
-        ? Optional.of(recordAnswered.place())
+    return known.event() instanceof MeetingRecordAnswered recordAnswered
+            && recordAnswered.answer() == MeetingRecordAnswered.Answer.CONFIRMED
+        ? Optional.of(recordAnswered.sequence())
         : Optional.empty();
   }
 

@@ -94,7 +94,7 @@ class CaseClosureTest {
         .execute(
             user,
             reference,
-            new ReviewCommand.SetAside(instead, "Sent twice."),
+            new ReviewCommand.VoidCase(instead, "Sent twice."),
             CommandOptions.now());
   }
 

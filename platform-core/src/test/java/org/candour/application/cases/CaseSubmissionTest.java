@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 class CaseSubmissionTest {
   private static final CaseCommand FACT = Commands.recordFact("abuse", true);
   private static final CaseCommand EXTEND =
-      new ProgressCommand.Extend("review-1", "returns", "NS-H-03", LocalDate.of(2026, 2, 10), "");
+      new ProgressCommand.ExtendDeadline(
+          "review-1", "returns", "NS-H-03", LocalDate.of(2026, 2, 10), "");
 
   private static Outcome<CaseSubmission.Receipt> submit(
       RequestedReturnsFixture asked,

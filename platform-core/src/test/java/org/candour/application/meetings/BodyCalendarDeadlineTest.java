@@ -183,7 +183,7 @@ class BodyCalendarDeadlineTest {
                 office.user(),
                 "board",
                 meeting,
-                new ScheduleCommand.MoveMeeting(WEEK_AFTER),
+                new ScheduleCommand.RescheduleMeeting(WEEK_AFTER),
                 CommandOptions.now()));
     assertEquals(Optional.of(LocalDate.of(2026, 1, 29)), office.due(reference));
     assertEquals(List.of(Instant.parse("2026-01-30T00:00:00Z")), office.listed());
@@ -227,7 +227,7 @@ class BodyCalendarDeadlineTest {
                 office.user(),
                 "board",
                 meeting,
-                new ScheduleCommand.MoveMeeting(WEEK_AFTER),
+                new ScheduleCommand.RescheduleMeeting(WEEK_AFTER),
                 CommandOptions.now()));
 
     assertEquals(0, missedDeadlines(office));
@@ -280,8 +280,8 @@ class BodyCalendarDeadlineTest {
                 "board",
                 meeting,
                 cancelled
-                    ? new ScheduleCommand.CallOffMeeting("No one came.")
-                    : new ScheduleCommand.MoveMeeting(WEEK_AFTER),
+                    ? new ScheduleCommand.CancelMeeting("No one came.")
+                    : new ScheduleCommand.RescheduleMeeting(WEEK_AFTER),
                 CommandOptions.now()));
 
     assertEquals(Optional.of(LocalDate.of(2026, 1, 22)), office.due(reference));

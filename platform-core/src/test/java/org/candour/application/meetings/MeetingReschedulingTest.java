@@ -87,7 +87,7 @@ class MeetingReschedulingTest {
     MeetingView moved =
         done(
             planned.execute(
-                "inspector", CommandOptions.now(), new ScheduleCommand.MoveMeeting(LATER)));
+                "inspector", CommandOptions.now(), new ScheduleCommand.RescheduleMeeting(LATER)));
 
     assertEquals(LATER, moved.status().startsAt());
     assertEquals(Optional.of(LATER), planned.plannedFor());
@@ -95,7 +95,9 @@ class MeetingReschedulingTest {
 
     OnDate day = new OnDate(LATER.day());
 
-    done(planned.execute("inspector", CommandOptions.now(), new ScheduleCommand.MoveMeeting(day)));
+    done(
+        planned.execute(
+            "inspector", CommandOptions.now(), new ScheduleCommand.RescheduleMeeting(day)));
 
     assertEquals(List.of(day), planned.listed());
   }
@@ -104,7 +106,8 @@ class MeetingReschedulingTest {
   void past_a_limit_of_a_case_is_asked_about_first(TestStore db) {
     Planned planned = Planned.on(db);
     Outcome<MeetingView> asked =
-        planned.execute("manager", CommandOptions.now(), new ScheduleCommand.MoveMeeting(TOO_LATE));
+        planned.execute(
+            "manager", CommandOptions.now(), new ScheduleCommand.RescheduleMeeting(TOO_LATE));
 
     List<Reason> reasons = ((Outcome.Refused<MeetingView>) asked).reasons();
     assertTrue(
@@ -117,7 +120,7 @@ class MeetingReschedulingTest {
         planned.execute(
             "manager",
             Commands.because("Nobody can come before."),
-            new ScheduleCommand.MoveMeeting(TOO_LATE)));
+            new ScheduleCommand.RescheduleMeeting(TOO_LATE)));
     assertEquals(Optional.of(TOO_LATE), planned.plannedFor());
   }
 
@@ -155,7 +158,7 @@ class MeetingReschedulingTest {
     PanelFixture panel = planned.panel();
     assertEquals(1, panel.view("manager", planned.reference()).meetings().size());
 
-    panel.execute(planned.meeting(), new ScheduleCommand.CallOffMeeting("Nobody can come."));
+    panel.execute(planned.meeting(), new ScheduleCommand.CancelMeeting("Nobody can come."));
 
     assertEquals(Optional.empty(), planned.plannedFor());
     assertEquals(List.of(), panel.view("manager", planned.reference()).meetings());
@@ -192,7 +195,7 @@ class MeetingReschedulingTest {
     Planned planned = Planned.on(db);
     done(planned.panel().book(LATER, planned.reference()));
 
-    planned.panel().execute(planned.meeting(), new ScheduleCommand.CallOffMeeting("Snow."));
+    planned.panel().execute(planned.meeting(), new ScheduleCommand.CancelMeeting("Snow."));
 
     assertEquals(Optional.of(LATER), planned.plannedFor());
   }

@@ -257,7 +257,7 @@ class InvitedPeopleTest {
     void was_replaced_expired_or_withdrawn_is_told_why(TestStore db) {
       Fixture fixture = begun(db);
       Secret first = fixture.invited(WORKS);
-      done(fixture.does(new InvitationCommand.InviteAgain(fixture.waiting(), false)));
+      done(fixture.does(new InvitationCommand.ResendInvitation(fixture.waiting(), false)));
       Secret second = link(fixture.mails().get(0));
       assertEquals(InvitationAcceptance.LinkStatus.REPLACED, fixture.linkStatus(first));
       refused(fixture.acceptInvitation(BEN, first));
@@ -271,7 +271,7 @@ class InvitedPeopleTest {
       done(fixture.does(new InvitationCommand.WithdrawInvitation(waiting)));
       assertEquals(InvitationAcceptance.LinkStatus.WITHDRAWN, fixture.linkStatus(second));
       refused(fixture.acceptInvitation(BEN, second));
-      refused(fixture.does(new InvitationCommand.InviteAgain(waiting, false)));
+      refused(fixture.does(new InvitationCommand.ResendInvitation(waiting, false)));
       assertFalse(fixture.view().roster().people().contains(waiting));
       assertEquals(Optional.empty(), fixture.caller(BEN));
     }
@@ -634,8 +634,8 @@ class InvitedPeopleTest {
     Fixture fixture = begun(db);
     done(fixture.acceptInvitation(BEN, fixture.invited(WORKS)));
     CoverPeriod cover = new CoverPeriod(ANN, TODAY, TODAY.plusDays(5));
-    PersonCommand.SayHowToReach sayHowToReach =
-        new PersonCommand.SayHowToReach(BEN, Optional.of("07700 900 982"), Optional.of(cover));
+    PersonCommand.SetContactDetails sayHowToReach =
+        new PersonCommand.SetContactDetails(BEN, Optional.of("07700 900 982"), Optional.of(cover));
     PeopleView view =
         done(
             fixture
@@ -650,7 +650,8 @@ class InvitedPeopleTest {
                     .people()
                     .execute(
                         new TenantUser(db.here(), BEN),
-                        new PersonCommand.SayHowToReach(ANN, Optional.empty(), Optional.empty()),
+                        new PersonCommand.SetContactDetails(
+                            ANN, Optional.empty(), Optional.empty()),
                         CommandOptions.now()))
             .contains("Only the business unit can manage people"),
         "of themself alone");
@@ -712,14 +713,15 @@ class InvitedPeopleTest {
                 assertTrue(
                     refused(
                             fixture.does(
-                                new PersonCommand.SayHowToReach(
+                                new PersonCommand.SetContactDetails(
                                     BEN, Optional.empty(), Optional.of(cover))))
                         .contains(message),
                     message));
     assertTrue(
         refused(
                 fixture.does(
-                    new PersonCommand.SayHowToReach(BEN, Optional.of("ring me"), Optional.empty())))
+                    new PersonCommand.SetContactDetails(
+                        BEN, Optional.of("ring me"), Optional.empty())))
             .contains("telephone number"));
   }
 }

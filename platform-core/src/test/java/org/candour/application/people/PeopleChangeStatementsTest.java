@@ -49,7 +49,7 @@ class PeopleChangeStatementsTest {
             statements(
                 people,
                 ann,
-                new PersonCommand.SayHowToReach(
+                new PersonCommand.SetContactDetails(
                     ann.person(), Optional.of("01632 960001"), Optional.empty())))
         .noneMatch(sql -> sql.contains("from meeting"));
   }

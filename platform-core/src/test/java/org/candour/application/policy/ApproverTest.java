@@ -95,7 +95,7 @@ class ApproverTest {
                 .versions()
                 .execute(
                     ann,
-                    new PolicyVersionCommand.SendDraft(draft, 1, FEBRUARY, "Nothing."),
+                    new PolicyVersionCommand.SubmitDraft(draft, 1, FEBRUARY, "Nothing."),
                     CommandOptions.now())
             instanceof Outcome.Refused,
         "there is nothing to approve");
@@ -114,7 +114,7 @@ class ApproverTest {
                 .versions()
                 .execute(
                     ann,
-                    new PolicyVersionCommand.SendDraft(draft, 2, FEBRUARY, "Two days less."),
+                    new PolicyVersionCommand.SubmitDraft(draft, 2, FEBRUARY, "Two days less."),
                     CommandOptions.now()));
     VersionView waits = casework.versions().find(mo, sent.version()).orElseThrow();
     assertTrue(waits.approves());

@@ -120,10 +120,10 @@ class DraftServiceTest {
     String first = done(db, ann, begin()).draft().id();
     assertInstanceOf(Outcome.Refused.class, does(db, ann, begin()));
     assertEquals(
-        State.ASIDE, done(db, ann, new PolicyDraftCommand.SetDraftAside(first)).draft().state());
+        State.ASIDE, done(db, ann, new PolicyDraftCommand.ShelveDraft(first)).draft().state());
     done(db, ann, begin());
     assertInstanceOf(
-        Outcome.Refused.class, does(db, ann, new PolicyDraftCommand.TakeUpDraft(first)));
+        Outcome.Refused.class, does(db, ann, new PolicyDraftCommand.ResumeDraft(first)));
     assertEquals(2, casework(db).drafts().all(ann).size());
   }
 
@@ -131,10 +131,10 @@ class DraftServiceTest {
   void is_thrown_away_once_it_was_set_aside(TestStore db) {
     TenantUser ann = person(db, "ann");
     String draft = done(db, ann, begin()).draft().id();
-    PolicyDraftCommand away = new PolicyDraftCommand.ThrowAwayDrafts(Map.of(draft, 1));
+    PolicyDraftCommand away = new PolicyDraftCommand.DeleteDrafts(Map.of(draft, 1));
     assertInstanceOf(Outcome.Refused.class, does(db, ann, away), "it is being written");
-    done(db, ann, new PolicyDraftCommand.SetDraftAside(draft));
-    PolicyDraftCommand old = new PolicyDraftCommand.ThrowAwayDrafts(Map.of(draft, 2));
+    done(db, ann, new PolicyDraftCommand.ShelveDraft(draft));
+    PolicyDraftCommand old = new PolicyDraftCommand.DeleteDrafts(Map.of(draft, 2));
     assertInstanceOf(Outcome.Refused.class, does(db, ann, old), "somebody else wrote in it");
     assertEquals(draft, done(db, ann, away).draft().id());
     assertEquals(List.of(), casework(db).drafts().all(ann));
@@ -156,7 +156,7 @@ class DraftServiceTest {
         assertInstanceOf(
             Outcome.Done.class, when.drafts().execute(ann, write, CommandOptions.now()));
       }
-      done(db, ann, new PolicyDraftCommand.SetDraftAside(draft));
+      done(db, ann, new PolicyDraftCommand.ShelveDraft(draft));
     }
     assertEquals(
         List.of(

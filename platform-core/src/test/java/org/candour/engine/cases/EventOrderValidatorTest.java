@@ -68,7 +68,7 @@ class EventOrderValidatorTest {
   class A_meeting {
     private boolean listed(String startsAt) {
       JournalEvent planned =
-          new ProgressEvent.SittingPlanned(
+          new ProgressEvent.DecisionScheduled(
               "r1", "what-next", "panel", "m1", "i1", at(startsAt), Map.of());
       return returned.by(PeopleFixtures.MANAGER).ask(EntryBasis.ACT, returned.now(), planned)
           instanceof Ruling.Admitted;

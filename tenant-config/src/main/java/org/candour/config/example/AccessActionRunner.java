@@ -30,10 +30,10 @@ record AccessActionRunner(ExampleCommand.Access act) {
     PersonId person = ExamplePeople.person(act.person());
     LocalDate until = act.until().orElseGet(runner.run()::today);
     return switch (act.operation()) {
-      case "asked" -> new AccessEvent.AccessAsked(person, REASON);
-      case "given" -> new AccessEvent.AccessGiven(person, until, Map.of());
+      case "asked" -> new AccessEvent.AccessRequested(person, REASON);
+      case "given" -> new AccessEvent.AccessGranted(person, until, Map.of());
       case "refused" -> new AccessEvent.AccessRefused(person, REASON);
-      case "ended" -> new AccessEvent.AccessEnded(person, Map.of());
+      case "ended" -> new AccessEvent.AccessRevoked(person, Map.of());
       case "conflict" -> new AccessEvent.ConflictDeclared(person, Map.of());
       case "conflict ended" -> new AccessEvent.ConflictEnded(person, Map.of());
       default -> new AccessEvent.DeclarationsMade(person, act.declarations());

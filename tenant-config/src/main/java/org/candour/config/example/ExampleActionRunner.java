@@ -158,7 +158,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
   }
 
   private JournalEvent extended(ExampleAction action, Step step, ExampleCommand.Extend extend) {
-    return new ProgressEvent.Extended(
+    return new ProgressEvent.DeadlineExtended(
         review(action, step),
         extend.step(),
         extend.rule(),
@@ -219,9 +219,9 @@ record ExampleActionRunner(ExampleRun run, Example example) {
             ? run.step(type(action), plan.step()).takenBy(run.facts())
             : Optional.empty();
     return decides.orElse(null) instanceof Owner.OfBody body
-        ? new ProgressEvent.SittingPlanned(
+        ? new ProgressEvent.DecisionScheduled(
             review(action), plan.step(), body.body(), "planned", "planned", on, Map.of())
-        : new ProgressEvent.DayPlanned(review(action, step), plan.step(), on);
+        : new ProgressEvent.StepDatePlanned(review(action, step), plan.step(), on);
   }
 
   private EngineReply refer(ExampleAction action, ExampleCommand.Refer refer) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -17,8 +17,10 @@ record ExampleResponses(ExampleRun run, ExampleAction action) {
    * Responds as the person that the action names, or else as each member until the step is taken.
    */
   EngineReply give(Step step, String review, String outcome, Map<String, Value> answers) {
-    Agreed.Act act = step instanceof Step.Decision ? Agreed.Act.DECIDE : Agreed.Act.ENDORSE;
-    Agreed response = new Agreed(review, step.id(), act, outcome, Optional.empty(), answers);
+    MemberAgreed.Act act =
+        step instanceof Step.Decision ? MemberAgreed.Act.DECIDE : MemberAgreed.Act.ENDORSE;
+    MemberAgreed response =
+        new MemberAgreed(review, step.id(), act, outcome, Optional.empty(), answers);
     EngineReply reply = EngineReply.empty();
     for (String member : action.by().map(List::of).orElseGet(() -> awaited(step, response))) {
       for (JournalEvent completed :
@@ -34,7 +36,7 @@ record ExampleResponses(ExampleRun run, ExampleAction action) {
     return reply;
   }
 
-  private List<String> awaited(Step step, Agreed response) {
+  private List<String> awaited(Step step, MemberAgreed response) {
     return MemberResponses.of(run.caseFile(), run.status(), response)
         .map(responses -> responses.awaited().stream().map(PersonId::value).toList())
         .filter(members -> !members.isEmpty())

@@ -19,7 +19,7 @@ import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.body.Actor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -157,7 +157,7 @@ class DryRunForecastTest {
         Engine.validate(
             today,
             new Proposal(
-                List.of(new GoesByVersion(number, open)),
+                List.of(new CaseMigrated(number, open)),
                 new AtInstant(exampleCase.now()),
                 exampleCase.now(),
                 new Actor(exampleCase.team(), "business unit"),

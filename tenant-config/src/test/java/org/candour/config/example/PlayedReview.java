@@ -208,7 +208,7 @@ public final class PlayedReview {
                 example.when(),
                 run.businessUnitMember(),
                 List.of(
-                    new ProgressEvent.SittingPlanned(
+                    new ProgressEvent.DecisionScheduled(
                         run.review(type.id()),
                         item.id(),
                         body.body(),

@@ -212,7 +212,7 @@ class CaseTasksTest {
 
   private void book(String day) {
     c.does(
-        new ProgressEvent.SittingPlanned(
+        new ProgressEvent.DecisionScheduled(
             CaseDriver.REVIEW,
             "decide",
             "panel",
@@ -583,7 +583,7 @@ class CaseTasksTest {
                 Map.of()));
     c.by("member")
         .does(
-            new ReturnEvent.MoreTimeAsked(
+            new ReturnEvent.MoreTimeRequested(
                 CaseDriver.REVIEW,
                 "returns",
                 "force",

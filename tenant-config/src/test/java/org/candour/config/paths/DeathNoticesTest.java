@@ -117,7 +117,7 @@ class DeathNoticesTest {
     assertThat(coroner().due().get(0).message()).contains("the death became known");
 
     driver.does(
-        new ProgressEvent.Extended(
+        new ProgressEvent.DeadlineExtended(
             CaseDriver.REVIEW,
             "notice",
             "NS-G-01",

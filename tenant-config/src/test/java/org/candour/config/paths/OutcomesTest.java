@@ -107,7 +107,7 @@ class OutcomesTest {
         .containsExactly(true, false);
 
     c.does(
-        new ReviewEvent.ReviewSetAside(
+        new ReviewEvent.ReviewEndedEarly(
             "review-2", Optional.empty(), Map.of("reason", CaseDriver.text("Wrong case."))));
     assertThat(c.step("open").state()).isEqualTo(State.OPEN);
     assertThat(summaries(c)[0].route().handedOver()).isEmpty();

@@ -91,7 +91,7 @@ class RequestDeadlineTest {
   }
 
   private static JournalEvent extension(String until) {
-    return new ProgressEvent.Extended(
+    return new ProgressEvent.DeadlineExtended(
         CaseDriver.REVIEW,
         "returns",
         "NS-G-01",

@@ -11,7 +11,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
-import org.candour.domain.journal.ProgressEvent.Extended;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewProgress;
@@ -100,8 +100,8 @@ class StockportTest {
     @Test
     void only_the_head_of_safeguarding_sets_the_date_for_agency_reports() {
       path.does(path.done("agency-reports-asked"), path.agencies("housing"));
-      Extended date =
-          new Extended(
+      DeadlineExtended date =
+          new DeadlineExtended(
               CaseDriver.REVIEW,
               "agency-reports",
               "ST-L-06",

@@ -39,7 +39,7 @@ public record DependentSteps(CaseView view) {
       return Stream.empty();
     }
     return view.history().stream()
-        .filter(entry -> entry.sequence() == corrected.place() && isSupersededDecision(entry))
+        .filter(entry -> entry.sequence() == corrected.sequence() && isSupersededDecision(entry))
         .flatMap(this::completedAfter)
         .filter(step -> step.sequence().orElseThrow() < withdrawal.sequence());
   }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectView;
-import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -105,7 +105,7 @@ public record ReviewPanel(
         view.history().stream()
             .filter(
                 entry ->
-                    entry.event() instanceof GoesByVersion version
+                    entry.event() instanceof CaseMigrated version
                         && (review.type().isOfCase()
                             || version.reviews().contains(review.review())))
             .reduce((first, later) -> later)

@@ -22,7 +22,7 @@ public record MeetingArrivals(MeetingView view, String address) {
     Set<Long> withdrawn =
         view.history().stream()
             .filter(e -> e.effective() && e.event() instanceof Corrected)
-            .map(e -> ((Corrected) e.event()).place())
+            .map(e -> ((Corrected) e.event()).sequence())
             .collect(Collectors.toSet());
     return view.history().stream()
         .filter(e -> e.event() instanceof Arrived a && at(a) && !withdrawn.contains(e.sequence()))

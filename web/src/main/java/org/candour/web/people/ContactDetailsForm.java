@@ -9,7 +9,7 @@ import org.candour.application.people.PeopleView;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.form.Option;
-import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.ContactDetailsSet;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
@@ -54,10 +54,10 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller) {
                     colleagues()))
         .editing(stored())
         .controls(FROM, UNTIL)
-        .refusalAt(HowToReach.TELEPHONE, TELEPHONE.name())
-        .refusalAt(HowToReach.COVERED_BY, BY.name())
-        .refusalAt(HowToReach.COVERED_FROM, FROM.name())
-        .refusalAt(HowToReach.COVERED_UNTIL, UNTIL.name());
+        .refusalAt(ContactDetailsSet.TELEPHONE, TELEPHONE.name())
+        .refusalAt(ContactDetailsSet.COVERED_BY, BY.name())
+        .refusalAt(ContactDetailsSet.COVERED_FROM, FROM.name())
+        .refusalAt(ContactDetailsSet.COVERED_UNTIL, UNTIL.name());
   }
 
   /** Returns the stored details, without cover that has ended. */
@@ -75,8 +75,8 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller) {
         .orElse(data);
   }
 
-  PersonCommand.SayHowToReach command(FormData data) {
-    return new PersonCommand.SayHowToReach(
+  PersonCommand.SetContactDetails command(FormData data) {
+    return new PersonCommand.SetContactDetails(
         person,
         TELEPHONE.find(data),
         data.person(BY.name()).map(by -> new CoverPeriod(by, FROM.get(data), UNTIL.get(data))));

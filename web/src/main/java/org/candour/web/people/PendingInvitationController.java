@@ -64,7 +64,7 @@ public class PendingInvitationController extends AbstractPeopleController {
       case "confirm" -> new InvitationCommand.ConfirmAccount(accountRequest(form));
       case "decline" -> new InvitationCommand.DeclineAccount(accountRequest(form), handsOver);
       case "withdraw" -> new InvitationCommand.WithdrawInvitation(invitee(form));
-      default -> new InvitationCommand.InviteAgain(invitee(form), handsOver);
+      default -> new InvitationCommand.ResendInvitation(invitee(form), handsOver);
     };
   }
 

@@ -8,7 +8,7 @@ import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.InvitationEvent.AccountConfirmationRequested;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.ContactDetailsSet;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
@@ -105,7 +105,7 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
     if (entry.event() instanceof PersonNamed named) {
       return Optional.of(history.people().roster().resolve(named.person()));
     }
-    if (entry.event() instanceof HowToReach reach) {
+    if (entry.event() instanceof ContactDetailsSet reach) {
       return Optional.of(history.people().roster().resolve(reach.person()));
     }
     return Optional.empty();

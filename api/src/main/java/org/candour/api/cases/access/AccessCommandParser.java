@@ -7,7 +7,7 @@ import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AccessRequestCommand;
-import org.candour.domain.journal.AccessEvent.AnswerAgreed;
+import org.candour.domain.journal.AccessEvent.AccessDecisionApproved;
 
 /** Parses requests for case access commands. The {@code do} field selects the command. */
 public final class AccessCommandParser {
@@ -16,26 +16,29 @@ public final class AccessCommandParser {
           "agree-access",
           AccessCommandParser::agree,
           "give-access",
-          json -> new AccessCommand.GiveAccess(json.person("person"), json.day("until")),
+          json -> new AccessCommand.GrantAccess(json.person("person"), json.day("until")),
           "refuse-access",
           json -> new AccessCommand.RefuseAccess(json.person("person"), reason(json)),
           "end-access",
-          json -> new AccessCommand.EndAccess(json.person("person"), reason(json)),
+          json -> new AccessCommand.RevokeAccess(json.person("person"), reason(json)),
           "take-part",
           json ->
-              new AccessCommand.TakePart(
+              new AccessCommand.AddRepresentative(
                   json.person("person"), json.text("agency"), json.flag("contact")),
           "end-part",
-          json -> new AccessCommand.EndPart(json.person("person"), json.text("agency")),
+          json ->
+              new AccessCommand.RemoveRepresentative(json.person("person"), json.text("agency")),
           "declare-conflict",
           json -> new AccessCommand.DeclareConflict(json.person("person"), reason(json)),
           "end-conflict",
           json -> new AccessCommand.EndConflict(json.person("person"), reason(json)),
           "declare",
-          json -> new AccessCommand.Declare(json.person("person"), json.texts("declarations")));
+          json ->
+              new AccessCommand.MakeDeclarations(
+                  json.person("person"), json.texts("declarations")));
 
-  private static final Map<String, AnswerAgreed.Reply> ACTS =
-      WireCodes.all(AnswerAgreed.Reply.class);
+  private static final Map<String, AccessDecisionApproved.Reply> ACTS =
+      WireCodes.all(AccessDecisionApproved.Reply.class);
 
   private AccessCommandParser() {}
 
@@ -45,8 +48,8 @@ public final class AccessCommandParser {
   }
 
   /** Parses a request for access to a case. Validation errors are collected in the form. */
-  public static AccessRequestCommand.AskAccess request(JsonRequest json) {
-    return new AccessRequestCommand.AskAccess(json.text("reference"), json.narrative("reason"));
+  public static AccessRequestCommand.RequestAccess request(JsonRequest json) {
+    return new AccessRequestCommand.RequestAccess(json.text("reference"), json.narrative("reason"));
   }
 
   /** Parses the command. Validation errors are collected in the form. */
@@ -55,9 +58,9 @@ public final class AccessCommandParser {
   }
 
   private static AccessCommand agree(JsonRequest json) {
-    return new AccessCommand.AgreeOnAccess(
+    return new AccessCommand.ApproveAccessDecision(
         json.person("person"),
-        json.oneOf("answer", ACTS, AnswerAgreed.Reply.REFUSE),
+        json.oneOf("answer", ACTS, AccessDecisionApproved.Reply.REFUSE),
         json.optionalDay("until"),
         reason(json));
   }

@@ -35,7 +35,7 @@ public class AccessRequestsResource extends AbstractResource {
   @MaxBodySize(MAX_BODY_BYTES)
   public Response requestAccess(JsonRequest json) {
     TenantUser user = caller().user();
-    AccessRequestCommand.AskAccess command = AccessCommandParser.request(json);
+    AccessRequestCommand.RequestAccess command = AccessCommandParser.request(json);
     CommandOptions options = commandOptions().parse(json);
     json.validate();
     return OutcomeResponses.withoutETag(

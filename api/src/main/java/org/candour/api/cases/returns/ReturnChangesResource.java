@@ -65,7 +65,7 @@ public class ReturnChangesResource extends AbstractResource {
   private ReturnChangeCommand command(JsonRequest json) {
     return switch (json.oneOf("do", ACTIONS, Action.RESTRICT)) {
       case ASK_FOR_MORE_TIME ->
-          new ReturnChangeCommand.AskForMoreTime(
+          new ReturnChangeCommand.RequestMoreTime(
               review, step, agency, json.day("until"), json.narrative("reason"));
       case PROPOSE_COLLEAGUE ->
           new ReturnChangeCommand.ProposeColleague(

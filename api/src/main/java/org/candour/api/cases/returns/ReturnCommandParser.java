@@ -41,7 +41,7 @@ public record ReturnCommandParser(String review, String step, String agency, Fra
   }
 
   private ReturnCommand withdraw() {
-    return new ReturnCommand.TakeBackReturn(review, step, agency);
+    return new ReturnCommand.WithdrawReturn(review, step, agency);
   }
 
   private ReturnCommand save(JsonRequest json) {
@@ -64,7 +64,7 @@ public record ReturnCommandParser(String review, String step, String agency, Fra
   }
 
   private ReturnCommand requestApproval(JsonRequest json) {
-    return new ReturnCommand.AskForWord(
+    return new ReturnCommand.RequestManagerApproval(
         review,
         step,
         agency,

@@ -39,7 +39,7 @@ public record CommandOptionsParser(HttpHeaders headers) {
    * checked if sent.
    */
   private static final Set<Class<?>> IF_MATCH_OPTIONAL =
-      Set.of(ProgressCommand.Extend.class, DecisionCommand.RaiseDisagreement.class);
+      Set.of(ProgressCommand.ExtendDeadline.class, DecisionCommand.RaiseDisagreement.class);
 
   /** Parses the options from both body and headers. */
   public CommandOptions parse(JsonRequest json) {

@@ -94,31 +94,31 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   /** All current fallbacks, oldest version first. */
   public static final ApiVersionFallbacks TODAY =
       of(
-          addedIn(DECEMBER, AccessEvent.AnswerAgreed.class)
-              .fallingBackTo(AccessEvent.AccessAsked.class),
-          addedIn(DECEMBER, AccessEvent.TakesPartNoLonger.class)
-              .fallingBackTo(AccessEvent.AccessEnded.class),
-          addedIn(DECEMBER, AccessEvent.TakesPart.class)
-              .fallingBackTo(AccessEvent.AccessGiven.class),
-          addedIn(DECEMBER, DecisionEvent.Agreed.class)
+          addedIn(DECEMBER, AccessEvent.AccessDecisionApproved.class)
+              .fallingBackTo(AccessEvent.AccessRequested.class),
+          addedIn(DECEMBER, AccessEvent.RepresentativeRemoved.class)
+              .fallingBackTo(AccessEvent.AccessRevoked.class),
+          addedIn(DECEMBER, AccessEvent.RepresentativeAdded.class)
+              .fallingBackTo(AccessEvent.AccessGranted.class),
+          addedIn(DECEMBER, DecisionEvent.MemberAgreed.class)
               .fallingBackTo(AccessEvent.DeclarationsMade.class),
           addedIn(DECEMBER, AgencyEvent.AgenciesAsked.class)
               .fallingBackTo(AgencyEvent.AgenciesNamed.class),
           addedIn(
                   DECEMBER,
-                  CalendarEvent.DaysOpened.class,
-                  MeetingEvent.MeetingCalledOff.class,
-                  ProgressEvent.SittingCalledOff.class,
-                  ReviewEvent.CaseSetAside.class)
+                  CalendarEvent.DaysReopened.class,
+                  MeetingEvent.MeetingCancelled.class,
+                  ProgressEvent.DecisionUnscheduled.class,
+                  ReviewEvent.CaseVoided.class)
               .fallingBackTo(CorrectionEvent.Corrected.class),
           addedIn(DECEMBER, CalendarEvent.DaysClosed.class).fallingBackTo(DutyEvent.DutyDone.class),
           addedIn(DECEMBER, FieldKind.CHRONOLOGY).fallingBackTo(FieldKind.GROUP),
           addedIn(
                   DECEMBER,
-                  MeetingEvent.MeetingAnswered.class,
+                  MeetingEvent.MeetingInvitationAnswered.class,
                   MeetingEvent.MeetingFileAttached.class,
-                  MeetingEvent.MeetingLinked.class,
-                  MeetingEvent.MeetingMoved.class,
+                  MeetingEvent.MeetingDetailsSet.class,
+                  MeetingEvent.MeetingRescheduled.class,
                   MinutesEvent.MinutesAnswered.class,
                   MinutesEvent.MinutesSent.class)
               .fallingBackTo(MeetingEvent.MeetingCalled.class),
@@ -127,14 +127,14 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   InvitationEvent.InvitationAccepted.class,
                   InvitationEvent.InvitationWithdrawn.class,
                   InvitationEvent.PersonInvited.class,
-                  PersonEvent.HowToReach.class,
+                  PersonEvent.ContactDetailsSet.class,
                   PolicyEvent.PolicyApproved.class,
                   PolicyEvent.PolicyReturned.class,
-                  PolicyEvent.PolicySent.class,
+                  PolicyEvent.PolicySubmitted.class,
                   PolicyEvent.PolicyWithdrawn.class,
-                  PolicyEvent.ReadingConfirmed.class,
+                  PolicyEvent.InterpretationConfirmed.class,
                   RestoreEvent.DatabaseRestored.class,
-                  WebhookEvent.ProgramTold.class)
+                  WebhookEvent.WebhookSwitched.class)
               .fallingBackTo(PersonEvent.PersonNamed.class),
           addedIn(DECEMBER, ReadKind.ACTIONS).fallingBackTo(ReadKind.CASE),
           addedIn(DECEMBER, ReadKind.FILE).fallingBackTo(ReadKind.PAPER),
@@ -146,11 +146,14 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ActionPlanEvent.ActionReported.class,
                   ActionPlanEvent.ActionsReminded.class,
                   ActionPlanEvent.Recommended.class,
-                  CaseMigrationEvent.GoesByVersion.class,
+                  CaseMigrationEvent.CaseMigrated.class,
                   FileEvent.FileAttached.class,
                   ProgressEvent.NoticeSent.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
-          addedIn(DECEMBER, CalendarEvent.DaysAnswered.class, CorrectionEvent.RecordAnswered.class)
+          addedIn(
+                  DECEMBER,
+                  CalendarEvent.CalendarChangeDecided.class,
+                  CorrectionEvent.MeetingRecordAnswered.class)
               .fallingBackTo(ScrutinyEvent.ChallengeAnswered.class),
           addedIn(
                   HOLDS,
@@ -288,15 +291,15 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   FamilyEvent.SubjectWithdrawn.class,
                   ProgressEvent.PackSent.class,
                   ReturnEvent.ColleagueProposed.class,
-                  ReturnEvent.MoreTimeAsked.class,
+                  ReturnEvent.MoreTimeRequested.class,
                   ReturnEvent.ReturnClosed.class,
                   ReturnEvent.ReturnProposalAnswered.class,
                   ReturnEvent.ReturnRestricted.class,
                   ReturnEvent.ReturnUploaded.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(DECEMBER_31, Copy.Fate.KEPT).fallingBackTo(Copy.Fate.ON_HOLD),
-          addedIn(DECEMBER_31, DecisionEvent.Agreed.Act.DECIDE)
-              .fallingBackTo(DecisionEvent.Agreed.Act.SETTLE),
+          addedIn(DECEMBER_31, DecisionEvent.MemberAgreed.Act.DECIDE)
+              .fallingBackTo(DecisionEvent.MemberAgreed.Act.SETTLE),
           addedIn(
                   DECEMBER_31,
                   PublicReferralEvent.PublicReferralRedacted.class,
@@ -319,7 +322,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ProtectionEvent.ProtectionsRecorded.class,
                   ReviewEvent.CasePassedOn.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
-          addedIn(RELEASE_1_2, ReviewEvent.ReviewSetAside.class)
+          addedIn(RELEASE_1_2, ReviewEvent.ReviewEndedEarly.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class));
 
   /** The version that introduced a code, and the code sent to older clients instead. */

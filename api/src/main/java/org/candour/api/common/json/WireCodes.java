@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.storage.Stored;
 
 /** Converts Java names to their kebab-case wire format. */
 public final class WireCodes {
@@ -11,6 +13,10 @@ public final class WireCodes {
       new ClassValue<>() {
         @Override
         protected String computeValue(Class<?> type) {
+          Stored stored = type.getAnnotation(Stored.class);
+          if (stored != null && JournalEvent.class.isAssignableFrom(type)) {
+            return stored.value();
+          }
           return type.getSimpleName()
               .replaceAll("(?<=[a-z])(?=[A-Z])", "-")
               .toLowerCase(Locale.ROOT);
@@ -24,7 +30,10 @@ public final class WireCodes {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Converts {@code ReviewOpened} to {@code review-opened}. */
+  /**
+   * Returns an event's stored name, which outlasts a rename. Any other class is named in kebab
+   * case.
+   */
   public static String of(Class<?> type) {
     return OF_CLASS.get(type);
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.candour.application.common.command.StoredNames;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
@@ -71,13 +72,13 @@ public record JournalEntryResponse(
   }
 
   /**
-   * Exposes the event's record components under their own names. The figures of a withheld sample
-   * are omitted, because they hold placeholders.
+   * Exposes the event's record components under their stored names. The figures of a withheld
+   * sample are omitted, because they hold placeholders.
    */
   private static Map<String, Object> parts(JournalEvent event) {
     Map<String, Object> parts = new LinkedHashMap<>();
     for (RecordComponent part : event.getClass().getRecordComponents()) {
-      parts.put(part.getName(), read(event, part));
+      parts.put(StoredNames.of(part), read(event, part));
     }
     if (event instanceof SampleDrawn sample && sample.withheld()) {
       parts.keySet().removeAll(SampleDrawn.FIGURES);

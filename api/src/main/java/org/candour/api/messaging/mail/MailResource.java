@@ -33,7 +33,7 @@ public class MailResource extends AbstractResource {
   @Path("choice")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response choose(JsonRequest json) {
-    return execute(new MailCommand.ChooseMail(json.flag("daily")), json);
+    return execute(new MailCommand.SetEmailPreference(json.flag("daily")), json);
   }
 
   /** Retries an undelivered email. */
@@ -41,7 +41,7 @@ public class MailResource extends AbstractResource {
   @Path("again")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response resend(JsonRequest json) {
-    return execute(new MailCommand.SendAgain(json.text("mail")), json);
+    return execute(new MailCommand.RetryEmail(json.text("mail")), json);
   }
 
   private Response execute(MailCommand command, JsonRequest json) {

@@ -33,8 +33,8 @@ public class WebhooksResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response register(JsonRequest json) {
-    WebhookCommand.TellProgram command =
-        new WebhookCommand.TellProgram(
+    WebhookCommand.RegisterWebhook command =
+        new WebhookCommand.RegisterWebhook(
             json.longText("address", MAX_URL_LENGTH), json.texts("kinds"));
     json.validate();
     return execute(command, Response.Status.CREATED);
@@ -44,14 +44,14 @@ public class WebhooksResource extends AbstractResource {
   @POST
   @Path("{callback}/secret")
   public Response rotateSecret(@PathParam("callback") String callback) {
-    return execute(new WebhookCommand.RenewCallbackSecret(callback), Response.Status.OK);
+    return execute(new WebhookCommand.RotateWebhookSecret(callback), Response.Status.OK);
   }
 
   /** Removes a webhook. */
   @POST
   @Path("{callback}/end")
   public Response remove(@PathParam("callback") String callback) {
-    return execute(new WebhookCommand.TellProgramNoMore(callback), Response.Status.OK);
+    return execute(new WebhookCommand.DisableWebhook(callback), Response.Status.OK);
   }
 
   /** Retries a failed delivery. */
@@ -59,8 +59,8 @@ public class WebhooksResource extends AbstractResource {
   @Path("again")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response redeliver(JsonRequest json) {
-    WebhookCommand.TellProgramAgain command =
-        new WebhookCommand.TellProgramAgain(json.text("change"));
+    WebhookCommand.RetryWebhookMessage command =
+        new WebhookCommand.RetryWebhookMessage(json.text("change"));
     json.validate();
     return execute(command, Response.Status.OK);
   }

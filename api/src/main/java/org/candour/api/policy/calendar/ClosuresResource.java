@@ -72,7 +72,7 @@ public class ClosuresResource extends AbstractResource {
   @MaxBodySize(NARRATIVES)
   @RateLimited(RateLimit.COMPARISON)
   public Response withdraw(@PathParam("place") long sequence, JsonRequest json) {
-    return execute(new CalendarCommand.OpenDays(sequence, json.narrative("reason")), json);
+    return execute(new CalendarCommand.ReopenDays(sequence, json.narrative("reason")), json);
   }
 
   /**
@@ -85,7 +85,7 @@ public class ClosuresResource extends AbstractResource {
   @MaxBodySize(NARRATIVES)
   public Response answerPending(@PathParam("place") long sequence, JsonRequest json) {
     return execute(
-        new CalendarCommand.AnswerDays(
+        new CalendarCommand.DecideCalendarChange(
             sequence, json.flag("agrees"), json.optionalNarrative("reason")),
         json);
   }

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.api.common.json.WireCodes;
 import org.candour.domain.body.Actor;
+import org.candour.domain.journal.CalendarEvent.CalendarChangeDecided;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.journal.Verdict;
@@ -20,14 +23,14 @@ import org.candour.domain.time.AtInstant;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The entry of a sample")
+@DisplayName("A journal entry in the API")
 class JournalEntryResponseTest {
   private static final Instant NOW = Instant.parse("2026-01-14T09:15:00Z");
   private static final LocalDate DAY = LocalDate.of(2026, 1, 14);
   private static final SampleDrawn WHOLE =
       new SampleDrawn("s", 7, Optional.empty(), DAY, DAY, 3, "00ff", List.of("T-1", "T-2"));
 
-  private static Map<String, Object> parts(SampleDrawn sampleDrawn) {
+  private static Map<String, Object> parts(JournalEvent event) {
     EntryMetadata metadata =
         new EntryMetadata(
             new AtInstant(NOW),
@@ -37,8 +40,7 @@ class JournalEntryResponseTest {
             1,
             1);
     JournalEntry entry =
-        new JournalEntry(
-            JournalSubject.ofPartnership("p"), 1, metadata, sampleDrawn, Verdict.plain());
+        new JournalEntry(JournalSubject.ofPartnership("p"), 1, metadata, event, Verdict.plain());
     return JournalEntryResponse.of(entry, Map.of(), Optional.empty(), Optional.empty()).what();
   }
 
@@ -57,6 +59,14 @@ class JournalEntryResponseTest {
             "audit"),
         parts(WHOLE).keySet());
     assertEquals(3, parts(WHOLE).get("population"));
+  }
+
+  @Test
+  void keeps_the_published_names_of_a_renamed_event_and_its_components() {
+    assertEquals("days-answered", WireCodes.of(CalendarChangeDecided.class));
+    assertEquals(
+        Map.of("place", 7L, "agreed", true, "answers", Map.of()),
+        parts(new CalendarChangeDecided(7, true, Map.of())));
   }
 
   @Test

@@ -94,7 +94,8 @@ class ReplacedReviewTest {
         view(MEMBER).toDeclare().stream()
             .map(CaseAccessRules.Declaration::id)
             .collect(Collectors.toSet());
-    demo.onAccess(MEMBER, reference, new AccessCommand.Declare(MEMBER.person(), declarations));
+    demo.onAccess(
+        MEMBER, reference, new AccessCommand.MakeDeclarations(MEMBER.person(), declarations));
     assertThat(view(MEMBER).referrals().all())
         .extracting(CaseReferral::title)
         .containsExactly("Referral from Kent Police", "Opening of “Rapid Review”");
@@ -113,9 +114,9 @@ class ReplacedReviewTest {
             "none (Source: Referral from Kent Police,",
             "An inquest (Source: ");
 
-    assertThat(execute(new ReviewCommand.SetAsideReview("review-2", Optional.of(REVIEW), "")))
+    assertThat(execute(new ReviewCommand.EndReviewEarly("review-2", Optional.of(REVIEW), "")))
         .isInstanceOf(Outcome.Refused.class);
-    done(execute(new ReviewCommand.SetAsideReview("review-2", Optional.empty(), "Wrong case.")));
+    done(execute(new ReviewCommand.EndReviewEarly("review-2", Optional.empty(), "Wrong case.")));
 
     assertThat(counted()).containsExactly("practice-review");
     assertThat(
@@ -138,10 +139,10 @@ class ReplacedReviewTest {
     assertThat(counted()).containsExactly("practice-review", "rapid-review");
 
     assertThat(
-            execute(new ReviewCommand.SetAsideReview("review-2", Optional.of(REVIEW), ""))
+            execute(new ReviewCommand.EndReviewEarly("review-2", Optional.of(REVIEW), ""))
                 .toString())
         .contains("must be completed");
-    done(execute(new ReviewCommand.SetAsideReview(REVIEW, Optional.of("review-2"), "")));
+    done(execute(new ReviewCommand.EndReviewEarly(REVIEW, Optional.of("review-2"), "")));
     assertThat(counted()).containsExactly("rapid-review");
   }
 

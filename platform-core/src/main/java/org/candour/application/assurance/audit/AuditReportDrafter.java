@@ -116,7 +116,7 @@ final class AuditReportDrafter {
   private static boolean restoresErasedText(JournalEntry entry, CaseView matter) {
     return entry.event() instanceof CorrectionEvent.Corrected correction
         && Journal.of(matter.history())
-            .find(correction.place())
+            .find(correction.sequence())
             .map(known -> known.entry().event().answers().get(correction.field()))
             .filter(value -> value.open() instanceof Value.Erased)
             .isPresent();

@@ -65,7 +65,7 @@ record DiaryHandler(CommandContext context) {
       save.replaces().map(this::removal).ifPresent(events::add);
       events.add(addition(save));
     } else {
-      events.add(removal(((ScrutinyAuditCommand.RemoveDiaryEntry) command).place()));
+      events.add(removal(((ScrutinyAuditCommand.RemoveDiaryEntry) command).sequence()));
     }
     CaseRow row =
         matter(request)

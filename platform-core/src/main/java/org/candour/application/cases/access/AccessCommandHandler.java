@@ -51,8 +51,8 @@ record AccessCommandHandler(CaseCommandHandler cases) {
       RequestContext.OpenedCase opened, JournalEvent event) {
     // the agreement of the last required member also records the body's decision
     return Optional.of(event)
-        .filter(AccessEvent.AnswerAgreed.class::isInstance)
-        .flatMap(agreed -> ((AccessEvent.AnswerAgreed) agreed).agreedEvent())
+        .filter(AccessEvent.AccessDecisionApproved.class::isInstance)
+        .flatMap(agreed -> ((AccessEvent.AccessDecisionApproved) agreed).agreedEvent())
         .flatMap(
             together ->
                 cases.appendIfAccepted(opened.row(), opened.journal(), List.of(event, together)))
@@ -67,30 +67,31 @@ record AccessCommandHandler(CaseCommandHandler cases) {
     if (command instanceof AccessCommand.EndConflict endConflict) {
       return new AccessEvent.ConflictEnded(endConflict.person(), reason(endConflict.reason()));
     }
-    if (command instanceof AccessCommand.Declare declare) {
+    if (command instanceof AccessCommand.MakeDeclarations declare) {
       return new AccessEvent.DeclarationsMade(declare.person(), declare.declarations());
     }
-    if (command instanceof AccessCommand.TakePart takePart) {
-      return new AccessEvent.TakesPart(takePart.agency(), takePart.person(), takePart.contact());
+    if (command instanceof AccessCommand.AddRepresentative takePart) {
+      return new AccessEvent.RepresentativeAdded(
+          takePart.agency(), takePart.person(), takePart.contact());
     }
-    if (command instanceof AccessCommand.EndPart endPart) {
-      return new AccessEvent.TakesPartNoLonger(endPart.agency(), endPart.person());
+    if (command instanceof AccessCommand.RemoveRepresentative endPart) {
+      return new AccessEvent.RepresentativeRemoved(endPart.agency(), endPart.person());
     }
-    if (command instanceof AccessCommand.GiveAccess giveAccess) {
-      return new AccessEvent.AccessGiven(giveAccess.person(), giveAccess.until(), Map.of());
+    if (command instanceof AccessCommand.GrantAccess giveAccess) {
+      return new AccessEvent.AccessGranted(giveAccess.person(), giveAccess.until(), Map.of());
     }
     if (command instanceof AccessCommand.RefuseAccess refuseAccess) {
       return new AccessEvent.AccessRefused(refuseAccess.person(), reason(refuseAccess.reason()));
     }
-    if (command instanceof AccessCommand.AgreeOnAccess agreeOnAccess) {
-      return new AccessEvent.AnswerAgreed(
+    if (command instanceof AccessCommand.ApproveAccessDecision agreeOnAccess) {
+      return new AccessEvent.AccessDecisionApproved(
           agreeOnAccess.person(),
           agreeOnAccess.act(),
           agreeOnAccess.until(),
           reason(agreeOnAccess.reason()));
     }
-    AccessCommand.EndAccess endAccess = (AccessCommand.EndAccess) command;
-    return new AccessEvent.AccessEnded(endAccess.person(), reason(endAccess.reason()));
+    AccessCommand.RevokeAccess endAccess = (AccessCommand.RevokeAccess) command;
+    return new AccessEvent.AccessRevoked(endAccess.person(), reason(endAccess.reason()));
   }
 
   private static Map<String, Value> reason(String text) {
@@ -110,7 +111,9 @@ record AccessCommandHandler(CaseCommandHandler cases) {
     LoadedCase file = context().load(row.get().id());
     if (!Engine.access(file.caseFile()).waiting().containsKey(person)) {
       cases.appendIfAccepted(
-          row.get(), file.journal(), List.of(new AccessEvent.AccessAsked(person, reason(reason))));
+          row.get(),
+          file.journal(),
+          List.of(new AccessEvent.AccessRequested(person, reason(reason))));
     }
   }
 

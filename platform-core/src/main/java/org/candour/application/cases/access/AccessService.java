@@ -83,7 +83,7 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
     return runner.onPartnership(
         user,
         reference.strip(),
-        new AccessRequestCommand.AskAccess(reference, reason),
+        new AccessRequestCommand.RequestAccess(reference, reason),
         options,
         context -> recordRequest(context.request(), reference.strip(), reason),
         () -> Optional.of(new RequestAccepted()));

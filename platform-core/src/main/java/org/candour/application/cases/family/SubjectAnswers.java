@@ -37,7 +37,7 @@ public record SubjectAnswers(CaseView view, List<JournalEntry> journal, String m
     JournalEvent event = entry.event();
     if (event instanceof CorrectionEvent.Corrected correction) {
       return journal.stream()
-          .filter(original -> original.sequence() == correction.place())
+          .filter(original -> original.sequence() == correction.sequence())
           .findFirst()
           .flatMap(original -> personOf(view, journal, original, correction.field()));
     }

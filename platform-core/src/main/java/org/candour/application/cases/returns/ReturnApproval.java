@@ -47,7 +47,7 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
         .map(ReturnApprovalRow::writer);
   }
 
-  void requestApproval(ReturnCommand.AskForWord askForWord, StepStatus status) {
+  void requestApproval(ReturnCommand.RequestManagerApproval askForWord, StepStatus status) {
     if (!((Step.Obligation) status.step()).agreedFirst()) {
       throw RollbackException.refused(
           Reason.input("manager", "This return does not need a manager’s approval.")

@@ -37,9 +37,9 @@ import org.candour.engine.validation.KnownEntry;
 record ReturnChangeHandler(CommandContext context, String reference, ReturnChangeCommand command) {
 
   Optional<ReturnRequestService.NamedContact> execute() {
-    if (command instanceof ReturnChangeCommand.AskForMoreTime ask) {
+    if (command instanceof ReturnChangeCommand.RequestMoreTime ask) {
       append(
-          new ReturnEvent.MoreTimeAsked(
+          new ReturnEvent.MoreTimeRequested(
               ask.review(), ask.step(), ask.agency(), ask.until(), reason(ask.reason())));
     } else if (command instanceof ReturnChangeCommand.ProposeColleague propose) {
       append(proposed(propose));
@@ -98,11 +98,11 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
             answer.review(),
             answer.step(),
             answer.agency(),
-            answer.place(),
+            answer.sequence(),
             answer.agree(),
             reason(answer.reason())));
-    KnownEntry proposal = open().journal().entries().find(answer.place()).orElseThrow();
-    if (answer.agree() && proposal.event() instanceof ReturnEvent.MoreTimeAsked asked) {
+    KnownEntry proposal = open().journal().entries().find(answer.sequence()).orElseThrow();
+    if (answer.agree() && proposal.event() instanceof ReturnEvent.MoreTimeRequested asked) {
       setDueDate(
           answer.until().orElse(asked.until()),
           answer.reason().isBlank() ? "The agency asked for more time." : answer.reason());
@@ -132,7 +132,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
         .appendIfAccepted(
             opened.row(),
             opened.journal(),
-            List.of(new AccessEvent.TakesPart(command.agency(), proposer, false)));
+            List.of(new AccessEvent.RepresentativeAdded(command.agency(), proposer, false)));
   }
 
   private void setDueDate(LocalDate day, String why) {
@@ -217,7 +217,9 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
           new CaseCommandHandler(current)
               .appendAndReload(
                   opened,
-                  List.of(new AccessEvent.TakesPart(command.agency(), contact.person(), true)));
+                  List.of(
+                      new AccessEvent.RepresentativeAdded(
+                          command.agency(), contact.person(), true)));
     }
     MailEnqueuer mail = MailEnqueuer.of(current.request());
     boolean reachable = contact.invited() || mail.reachablePeople().contains(contact.person());

@@ -45,7 +45,7 @@ record ReturnCommandHandler(
       save(saveReturn, status);
     } else if (command instanceof ReturnCommand.SendReturn sendReturn) {
       send(sendReturn, (Step.Obligation) status.step());
-    } else if (command instanceof ReturnCommand.AskForWord askForWord) {
+    } else if (command instanceof ReturnCommand.RequestManagerApproval askForWord) {
       requireNotSent();
       requireUnchanged(askForWord.seen());
       new ReturnApproval(context, opened, at).requestApproval(askForWord, status);

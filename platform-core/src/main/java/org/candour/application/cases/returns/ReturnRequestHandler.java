@@ -179,7 +179,7 @@ final class ReturnRequestHandler {
         (agency, person) -> {
           context.requireKnownPerson(person);
           if (!access.representativesOf(agency).contact().equals(Optional.of(person))) {
-            events.add(new AccessEvent.TakesPart(agency, person, true));
+            events.add(new AccessEvent.RepresentativeAdded(agency, person, true));
           }
         });
     return events;

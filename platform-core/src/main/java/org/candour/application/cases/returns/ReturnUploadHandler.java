@@ -194,7 +194,7 @@ record ReturnUploadHandler(
             manager ->
                 new ReturnApproval(context, open(), at)
                     .requestApproval(
-                        new ReturnCommand.AskForWord(
+                        new ReturnCommand.RequestManagerApproval(
                             at.review(), at.step(), at.agency(), manager, sent.answer(), Map.of()),
                         view.status()));
   }

@@ -3,7 +3,7 @@ package org.candour.application.common.command;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.domain.journal.AccessEvent.AnswerAgreed;
+import org.candour.domain.journal.AccessEvent.AccessDecisionApproved;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 
@@ -14,7 +14,7 @@ public sealed interface AccessCommand extends Command {
 
   @Stored("GiveAccess")
   @CommandLabel("Grant access to a case")
-  record GiveAccess(PersonId person, LocalDate until) implements AccessCommand {}
+  record GrantAccess(PersonId person, LocalDate until) implements AccessCommand {}
 
   @Stored("RefuseAccess")
   @CommandLabel("Refuse an access request")
@@ -23,7 +23,7 @@ public sealed interface AccessCommand extends Command {
   /** Revokes access that was granted. */
   @Stored("EndAccess")
   @CommandLabel("End access to a case")
-  record EndAccess(PersonId person, String reason) implements AccessCommand {}
+  record RevokeAccess(PersonId person, String reason) implements AccessCommand {}
 
   /**
    * Records one member's agreement to an access decision that a body must make.
@@ -32,28 +32,34 @@ public sealed interface AccessCommand extends Command {
    */
   @Stored("AgreeOnAccess")
   @CommandLabel("Agree a group’s decision on an access request")
-  record AgreeOnAccess(
-      PersonId person, AnswerAgreed.Reply act, Optional<LocalDate> until, String reason)
+  record ApproveAccessDecision(
+      PersonId person, AccessDecisionApproved.Reply act, Optional<LocalDate> until, String reason)
       implements AccessCommand {
     /**
      * Converts an access decision into the member's agreement to it, for requests that a body
      * decides.
      */
     public static AccessCommand asMemberAgreement(AccessCommand command) {
-      if (command instanceof GiveAccess giveAccess) {
-        return new AgreeOnAccess(
-            giveAccess.person(), AnswerAgreed.Reply.GIVE, Optional.of(giveAccess.until()), "");
+      if (command instanceof GrantAccess giveAccess) {
+        return new ApproveAccessDecision(
+            giveAccess.person(),
+            AccessDecisionApproved.Reply.GIVE,
+            Optional.of(giveAccess.until()),
+            "");
       }
       if (command instanceof RefuseAccess refuseAccess) {
-        return new AgreeOnAccess(
+        return new ApproveAccessDecision(
             refuseAccess.person(),
-            AnswerAgreed.Reply.REFUSE,
+            AccessDecisionApproved.Reply.REFUSE,
             Optional.empty(),
             refuseAccess.reason());
       }
-      return command instanceof EndAccess endAccess
-          ? new AgreeOnAccess(
-              endAccess.person(), AnswerAgreed.Reply.END, Optional.empty(), endAccess.reason())
+      return command instanceof RevokeAccess endAccess
+          ? new ApproveAccessDecision(
+              endAccess.person(),
+              AccessDecisionApproved.Reply.END,
+              Optional.empty(),
+              endAccess.reason())
           : command;
     }
   }
@@ -61,11 +67,12 @@ public sealed interface AccessCommand extends Command {
   /** Names a person as an agency's representative in the case, and optionally as its contact. */
   @Stored("TakePart")
   @CommandLabel("Add an agency representative to a case")
-  record TakePart(PersonId person, String agency, boolean contact) implements AccessCommand {}
+  record AddRepresentative(PersonId person, String agency, boolean contact)
+      implements AccessCommand {}
 
   @Stored("EndPart")
   @CommandLabel("Remove an agency representative from a case")
-  record EndPart(PersonId person, String agency) implements AccessCommand {}
+  record RemoveRepresentative(PersonId person, String agency) implements AccessCommand {}
 
   /** Declares that a person has a conflict of interest in the case. */
   @Stored("DeclareConflict")
@@ -79,5 +86,5 @@ public sealed interface AccessCommand extends Command {
   /** Makes the declarations that the framework requires before papers are shown. */
   @Stored("Declare")
   @CommandLabel("Make a declaration")
-  record Declare(PersonId person, Set<String> declarations) implements AccessCommand {}
+  record MakeDeclarations(PersonId person, Set<String> declarations) implements AccessCommand {}
 }

@@ -7,5 +7,5 @@ public sealed interface AccessRequestCommand extends Command {
   /** Requests access to the case with the given reference, which need not exist. */
   @Stored("AskAccess")
   @CommandLabel("Request access to a case")
-  record AskAccess(String reference, String reason) implements AccessRequestCommand {}
+  record RequestAccess(String reference, String reason) implements AccessRequestCommand {}
 }

@@ -45,7 +45,7 @@ public sealed interface ActionCommand extends CaseCommand {
      * An agreed action.
      *
      * @param person the responsible person; if empty, the agency decides
-     * @param by the due date
+     * @param dueOn the due date
      * @param measure how its success will be measured
      */
     @Stored
@@ -53,13 +53,13 @@ public sealed interface ActionCommand extends CaseCommand {
         String what,
         String agency,
         Optional<PersonId> person,
-        LocalDate by,
+        @Stored("by") LocalDate dueOn,
         Optional<String> measure,
         Optional<String> type) {
 
       /** Creates an action without a measure. */
-      public Agreed(String what, String agency, Optional<PersonId> person, LocalDate by) {
-        this(what, agency, person, by, Optional.empty(), Optional.empty());
+      public Agreed(String what, String agency, Optional<PersonId> person, LocalDate dueOn) {
+        this(what, agency, person, dueOn, Optional.empty(), Optional.empty());
       }
     }
   }
@@ -68,7 +68,11 @@ public sealed interface ActionCommand extends CaseCommand {
   @Stored("ChangeAction")
   @CommandLabel("Change an action")
   record ChangeAction(
-      String action, String agency, Optional<PersonId> person, LocalDate by, String reason)
+      String action,
+      String agency,
+      Optional<PersonId> person,
+      @Stored("by") LocalDate dueOn,
+      String reason)
       implements ActionCommand {}
 
   /** Reminds the owners of the given actions. */

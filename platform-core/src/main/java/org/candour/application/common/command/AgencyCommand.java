@@ -18,7 +18,7 @@ public sealed interface AgencyCommand extends CaseCommand {
    *
    * @param agencies the agencies to ask; those already asked are not asked again
    * @param contacts the contact to set for each agency
-   * @param words a covering message from the business unit
+   * @param message a covering message from the business unit
    * @param days agency-specific deadlines; the command options give the reason
    */
   @Stored("AskAgencies")
@@ -28,7 +28,7 @@ public sealed interface AgencyCommand extends CaseCommand {
       String step,
       Set<String> agencies,
       Map<String, PersonId> contacts,
-      Optional<String> words,
+      @Stored("words") Optional<String> message,
       Map<String, LocalDate> days)
       implements AgencyCommand {}
 

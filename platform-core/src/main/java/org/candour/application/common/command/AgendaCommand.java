@@ -22,7 +22,7 @@ public sealed interface AgendaCommand extends MeetingCommand {
   /** Invites a person to one item. The invitation gives access to that item only. */
   @Stored("Invite")
   @CommandLabel("Invite a person to an agenda item")
-  record Invite(String item, PersonId person) implements AgendaCommand {}
+  record InviteToItem(String item, PersonId person) implements AgendaCommand {}
 
   @Stored("EndInvitation")
   @CommandLabel("Withdraw an invitation to an agenda item")

@@ -45,7 +45,8 @@ public sealed interface AppointmentCommand extends PeopleCommand {
   /** Withdraws an incorrect appointment entry, identified by its sequence number. */
   @Stored("WithdrawAppointment")
   @CommandLabel("Withdraw an appointment")
-  record WithdrawAppointment(long place, String reason) implements AppointmentCommand {
+  record WithdrawAppointment(@Stored("place") long sequence, String reason)
+      implements AppointmentCommand {
     @Override
     public boolean requiresVersionCheck() {
       return true;

@@ -22,7 +22,7 @@ public sealed interface AttendanceCommand extends MeetingCommand {
    */
   @Stored("AttendOtherwise")
   @CommandLabel("Change how a person attended a meeting")
-  record AttendOtherwise(Arrive as) implements AttendanceCommand {}
+  record ChangeAttendance(Arrive as) implements AttendanceCommand {}
 
   /** Records that an attendee takes the chair. */
   @Stored("TakeChair")
@@ -32,7 +32,7 @@ public sealed interface AttendanceCommand extends MeetingCommand {
   /** Withdraws an incorrect arrival, identified by its sequence number in the body's journal. */
   @Stored("CorrectAttendance")
   @CommandLabel("Correct attendance at a meeting")
-  record CorrectAttendance(long place) implements AttendanceCommand {
+  record CorrectAttendance(@Stored("place") long sequence) implements AttendanceCommand {
     @Override
     public boolean requiresVersionCheck() {
       return true;

@@ -74,12 +74,13 @@ public sealed interface BusinessCommand extends Command {
 
   @Stored("AnswerQuestion")
   @CommandLabel("Answer a question from the public")
-  record AnswerQuestion(long place, String response) implements BusinessCommand {}
+  record AnswerQuestion(@Stored("place") long sequence, String response)
+      implements BusinessCommand {}
 
   /** Withdraws an outcome, motion, paper or question that was recorded by mistake. */
   @Stored("WithdrawBusinessEntry")
   @CommandLabel("Withdraw an entry about a meeting’s business")
-  record WithdrawBusinessEntry(long place) implements BusinessCommand {}
+  record WithdrawBusinessEntry(@Stored("place") long sequence) implements BusinessCommand {}
 
   /** Publishes the current public part of a meeting, or unpublishes it. */
   @Stored("PublishMeeting")

@@ -19,7 +19,7 @@ public sealed interface CalendarCommand extends Command {
   /** Reopens closed days, identified by the entry's sequence number. */
   @Stored("OpenDays")
   @CommandLabel("Remove non-working days")
-  record OpenDays(long place, String reason) implements CalendarCommand {}
+  record ReopenDays(@Stored("place") long sequence, String reason) implements CalendarCommand {}
 
   /**
    * Approves or rejects a pending closure change as the second person, or abandons one's own
@@ -27,6 +27,7 @@ public sealed interface CalendarCommand extends Command {
    */
   @Stored("AnswerDays")
   @CommandLabel("Approve or reject a change to non-working days")
-  record AnswerDays(long place, boolean agrees, Optional<String> reason)
+  record DecideCalendarChange(
+      @Stored("place") long sequence, boolean agrees, Optional<String> reason)
       implements CalendarCommand {}
 }

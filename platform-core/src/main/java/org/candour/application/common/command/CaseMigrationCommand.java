@@ -12,8 +12,8 @@ public sealed interface CaseMigrationCommand extends Command {
    */
   @Stored("MoveCases")
   @CommandLabel("Move live cases to a policy version")
-  record MoveCases(int version, List<String> cases) implements CaseMigrationCommand {
-    public MoveCases {
+  record MigrateCases(int version, List<String> cases) implements CaseMigrationCommand {
+    public MigrateCases {
       cases = List.copyOf(cases);
     }
   }

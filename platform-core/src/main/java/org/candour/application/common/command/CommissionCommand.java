@@ -81,7 +81,7 @@ public sealed interface CommissionCommand extends Command {
   /** Sends the reviewer a written request. */
   @Stored("AskReviewer")
   @CommandLabel("Send the reviewer a written request")
-  record AskReviewer(String review, String text, Optional<LocalDate> by)
+  record AskReviewer(String review, String text, @Stored("by") Optional<LocalDate> dueOn)
       implements CommissionCommand {}
 
   /** Replies to a written request. */

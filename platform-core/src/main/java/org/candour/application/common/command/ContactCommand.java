@@ -41,7 +41,8 @@ public sealed interface ContactCommand extends CaseCommand {
   /** Records a promise to a member of the family. */
   @Stored("MakePromise")
   @CommandLabel("Record a promise to the family")
-  record MakePromise(String member, String text, LocalDate by) implements ContactCommand {}
+  record MakePromise(String member, String text, @Stored("by") LocalDate dueOn)
+      implements ContactCommand {}
 
   /** Closes a promise, saying what was done about it. */
   @Stored("ClosePromise")

@@ -2,7 +2,7 @@ package org.candour.application.common.command;
 
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.storage.Stored;
 
 /** A command that corrects, confirms or disputes an earlier entry. */
@@ -13,7 +13,8 @@ public sealed interface CorrectionCommand extends CaseCommand {
    */
   @Stored("Correct")
   @CommandLabel("Correct or withdraw an entry")
-  record Correct(long place, String field, Value value) implements CorrectionCommand {
+  record Correct(@Stored("place") long sequence, String field, Value value)
+      implements CorrectionCommand {
     @Override
     public boolean requiresVersionCheck() {
       return true;
@@ -23,6 +24,7 @@ public sealed interface CorrectionCommand extends CaseCommand {
   /** States whether the meeting record in the entry with the given sequence number is correct. */
   @Stored("AnswerRecord")
   @CommandLabel("Confirm or dispute a meeting record")
-  record AnswerRecord(long place, RecordAnswered.Answer answer, Optional<String> text)
+  record AnswerMeetingRecord(
+      @Stored("place") long sequence, MeetingRecordAnswered.Answer answer, Optional<String> text)
       implements CorrectionCommand {}
 }

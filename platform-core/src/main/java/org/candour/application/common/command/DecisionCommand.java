@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.storage.Stored;
 
 /** A command on a decision, its endorsement or a disagreement over it. */
@@ -42,7 +42,7 @@ public sealed interface DecisionCommand extends CaseCommand {
   /** Escalates a disagreement to the given level. */
   @Stored("EscalateDisagreement")
   @CommandLabel("Escalate a disagreement")
-  record EscalateDisagreement(String review, String step, int rung, String reason)
+  record EscalateDisagreement(String review, String step, @Stored("rung") int level, String reason)
       implements DecisionCommand {
     @Override
     public boolean requiresVersionCheck() {
@@ -69,10 +69,10 @@ public sealed interface DecisionCommand extends CaseCommand {
    */
   @Stored("Agree")
   @CommandLabel("Give agreement as a member of a group")
-  record Agree(
+  record AgreeAsMember(
       String review,
       String step,
-      Agreed.Act act,
+      MemberAgreed.Act act,
       String to,
       Optional<LocalDate> until,
       Optional<String> reason,

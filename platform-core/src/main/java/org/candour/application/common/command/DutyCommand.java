@@ -36,5 +36,6 @@ public sealed interface DutyCommand extends Command {
   /** Withdraws a duty's completion, identified by the entry's sequence number. */
   @Stored("TakeBackDuty")
   @CommandLabel("Withdraw a completed recurring task")
-  record TakeBackDuty(String duty, long place) implements DutyCommand {}
+  record WithdrawDutyCompletion(String duty, @Stored("place") long sequence)
+      implements DutyCommand {}
 }

@@ -33,7 +33,7 @@ public sealed interface InvitationCommand extends PeopleCommand {
   /** Issues a new link for a pending invitation, which invalidates the previous one. */
   @Stored("InviteAgain")
   @CommandLabel("Resend an invitation")
-  record InviteAgain(PersonId person, boolean handOver) implements InvitationCommand {}
+  record ResendInvitation(PersonId person, boolean handOver) implements InvitationCommand {}
 
   /** Withdraws a pending invitation. */
   @Stored("WithdrawInvitation")

@@ -8,5 +8,5 @@ public sealed interface JoinCommand extends Command {
   /** Accepts an invitation as the signed-in user. */
   @Stored("ComeIn")
   @CommandLabel("Accept an invitation")
-  record ComeIn(PersonId invited) implements JoinCommand {}
+  record AcceptInvitation(PersonId invited) implements JoinCommand {}
 }

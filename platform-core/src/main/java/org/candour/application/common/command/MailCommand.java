@@ -7,10 +7,10 @@ public sealed interface MailCommand extends Command {
   /** Chooses between a daily digest and individual emails. */
   @Stored("ChooseMail")
   @CommandLabel("Change email preferences")
-  record ChooseMail(boolean daily) implements MailCommand {}
+  record SetEmailPreference(boolean daily) implements MailCommand {}
 
   /** Retries a failed email, identified by its id. */
   @Stored("SendAgain")
   @CommandLabel("Resend an email")
-  record SendAgain(String mail) implements MailCommand {}
+  record RetryEmail(String mail) implements MailCommand {}
 }

@@ -27,9 +27,10 @@ public sealed interface MinutesCommand extends Command {
   /**
    * Confirms minutes, or returns them with a reason.
    *
-   * @param place the sequence number of the entry that sent the version the user read
+   * @param sequence the sequence number of the entry that sent the version the user read
    */
   @Stored("AnswerMinutes")
   @CommandLabel("Confirm or return minutes")
-  record AnswerMinutes(long place, boolean confirms, String reason) implements MinutesCommand {}
+  record AnswerMinutes(@Stored("place") long sequence, boolean confirms, String reason)
+      implements MinutesCommand {}
 }

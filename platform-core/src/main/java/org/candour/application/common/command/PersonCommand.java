@@ -29,7 +29,7 @@ public sealed interface PersonCommand extends PeopleCommand {
    */
   @Stored("SayHowToReach")
   @CommandLabel("Update contact details")
-  record SayHowToReach(PersonId person, Optional<String> telephone, Optional<CoverPeriod> cover)
+  record SetContactDetails(PersonId person, Optional<String> telephone, Optional<CoverPeriod> cover)
       implements PersonCommand {}
 
   /** Signs another person out of every browser, and refuses their existing tokens. */

@@ -58,7 +58,7 @@ public sealed interface PolicyDraftCommand extends Command {
   /** Sets a draft aside so that another can be started. */
   @Stored("SetDraftAside")
   @CommandLabel("Set a draft aside")
-  record SetDraftAside(String draft) implements PolicyDraftCommand {}
+  record ShelveDraft(String draft) implements PolicyDraftCommand {}
 
   /**
    * Deletes drafts that were set aside, with all their revisions.
@@ -67,8 +67,8 @@ public sealed interface PolicyDraftCommand extends Command {
    */
   @Stored("ThrowAwayDrafts")
   @CommandLabel("Delete drafts that were set aside")
-  record ThrowAwayDrafts(Map<String, Integer> drafts) implements PolicyDraftCommand {
-    public ThrowAwayDrafts {
+  record DeleteDrafts(Map<String, Integer> drafts) implements PolicyDraftCommand {
+    public DeleteDrafts {
       drafts = Map.copyOf(drafts);
     }
   }
@@ -76,7 +76,7 @@ public sealed interface PolicyDraftCommand extends Command {
   /** Resumes a draft that was set aside. */
   @Stored("TakeUpDraft")
   @CommandLabel("Resume a draft")
-  record TakeUpDraft(String draft) implements PolicyDraftCommand {}
+  record ResumeDraft(String draft) implements PolicyDraftCommand {}
 
   /**
    * Rebases a draft onto the version in force.

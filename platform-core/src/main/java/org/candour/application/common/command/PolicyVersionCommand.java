@@ -15,7 +15,7 @@ public sealed interface PolicyVersionCommand extends Command {
    */
   @Stored("SendDraft")
   @CommandLabel("Send a draft for approval")
-  record SendDraft(String draft, int seen, LocalDate from, String summary)
+  record SubmitDraft(String draft, int seen, LocalDate from, String summary)
       implements PolicyVersionCommand {}
 
   /**
@@ -52,5 +52,5 @@ public sealed interface PolicyVersionCommand extends Command {
   /** Confirms the current version's interpretation of a rule whose source is unclear. */
   @Stored("ConfirmReading")
   @CommandLabel("Confirm a policy interpretation")
-  record ConfirmReading(String rule) implements PolicyVersionCommand {}
+  record ConfirmInterpretation(String rule) implements PolicyVersionCommand {}
 }

@@ -42,12 +42,12 @@ public sealed interface ProgressCommand extends CaseCommand {
   /** Sets the planned date of a step. */
   @Stored("PlanDay")
   @CommandLabel("Set a date for a task")
-  record PlanDay(String review, String step, EventTime on) implements ProgressCommand {}
+  record PlanStepDate(String review, String step, EventTime on) implements ProgressCommand {}
 
   /** Extends the time limit set by the given rule. */
   @Stored("Extend")
   @CommandLabel("Extend a deadline")
-  record Extend(String review, String step, String rule, LocalDate until, String reason)
+  record ExtendDeadline(String review, String step, String rule, LocalDate until, String reason)
       implements ProgressCommand {
     @Override
     public boolean requiresVersionCheck() {

@@ -17,7 +17,7 @@ public sealed interface ReturnChangeCommand extends Command {
   /** The agency asks for a later due date. */
   @Stored("AskForMoreTime")
   @CommandLabel("Ask for more time for a return")
-  record AskForMoreTime(String review, String step, String agency, LocalDate until, String reason)
+  record RequestMoreTime(String review, String step, String agency, LocalDate until, String reason)
       implements ReturnChangeCommand {}
 
   /** The agency proposes another contact. */
@@ -30,7 +30,7 @@ public sealed interface ReturnChangeCommand extends Command {
   /**
    * Agrees to a proposal and carries it out, or declines it.
    *
-   * @param place the sequence number of the proposal
+   * @param sequence the sequence number of the proposal
    * @param until a due date other than the one asked for
    * @param mailServer whether an invitation can be emailed; otherwise its link is returned
    */
@@ -40,7 +40,7 @@ public sealed interface ReturnChangeCommand extends Command {
       String review,
       String step,
       String agency,
-      long place,
+      @Stored("place") long sequence,
       boolean agree,
       Optional<LocalDate> until,
       String reason,

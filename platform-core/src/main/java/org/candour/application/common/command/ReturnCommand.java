@@ -56,7 +56,7 @@ public sealed interface ReturnCommand extends Command {
    */
   @Stored("AskForWord")
   @CommandLabel("Ask a manager to approve a return")
-  record AskForWord(
+  record RequestManagerApproval(
       String review,
       String step,
       String agency,
@@ -74,5 +74,5 @@ public sealed interface ReturnCommand extends Command {
   /** Withdraws a return that the deciding body has not yet read. */
   @Stored("TakeBackReturn")
   @CommandLabel("Withdraw a return")
-  record TakeBackReturn(String review, String step, String agency) implements ReturnCommand {}
+  record WithdrawReturn(String review, String step, String agency) implements ReturnCommand {}
 }

@@ -36,7 +36,7 @@ public sealed interface ReviewCommand extends CaseCommand {
    */
   @Stored("SetAsideReview")
   @CommandLabel("End a review that was replaced or opened by mistake")
-  record SetAsideReview(String review, Optional<String> instead, String reason)
+  record EndReviewEarly(String review, Optional<String> instead, String reason)
       implements ReviewCommand {
     @Override
     public boolean requiresVersionCheck() {
@@ -55,7 +55,7 @@ public sealed interface ReviewCommand extends CaseCommand {
    */
   @Stored("SetAside")
   @CommandLabel("Close a case that was opened by mistake")
-  record SetAside(Optional<String> instead, String reason) implements ReviewCommand {
+  record VoidCase(Optional<String> instead, String reason) implements ReviewCommand {
     @Override
     public boolean requiresVersionCheck() {
       return true;

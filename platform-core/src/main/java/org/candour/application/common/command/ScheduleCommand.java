@@ -10,17 +10,17 @@ public sealed interface ScheduleCommand extends MeetingCommand {
   /** Reschedules the meeting. */
   @Stored("MoveMeeting")
   @CommandLabel("Reschedule a meeting")
-  record MoveMeeting(EventTime startsAt) implements ScheduleCommand {}
+  record RescheduleMeeting(EventTime startsAt) implements ScheduleCommand {}
 
   /** Cancels the meeting. */
   @Stored("CallOffMeeting")
   @CommandLabel("Cancel a meeting")
-  record CallOffMeeting(String reason) implements ScheduleCommand {}
+  record CancelMeeting(String reason) implements ScheduleCommand {}
 
   /** Sets the URL for joining the meeting online. An empty link removes it. */
   @Stored("LinkMeeting")
   @CommandLabel("Add a joining link to a meeting")
-  record LinkMeeting(String link) implements ScheduleCommand {}
+  record SetMeetingLink(String link) implements ScheduleCommand {}
 
   /** Replaces the joining link, the venue and the length of the meeting. */
   @Stored("SetMeetingDetails")

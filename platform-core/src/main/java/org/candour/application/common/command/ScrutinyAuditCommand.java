@@ -84,5 +84,5 @@ public sealed interface ScrutinyAuditCommand extends Command {
 
   @Stored("RemoveDiaryEntry")
   @CommandLabel("Remove a scrutineer’s diary entry")
-  record RemoveDiaryEntry(long place) implements ScrutinyAuditCommand {}
+  record RemoveDiaryEntry(@Stored("place") long sequence) implements ScrutinyAuditCommand {}
 }

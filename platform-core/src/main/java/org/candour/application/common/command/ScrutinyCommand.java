@@ -16,5 +16,5 @@ public sealed interface ScrutinyCommand extends CaseCommand {
   /** Responds to the scrutineer's challenge with the given sequence number. */
   @Stored("AnswerChallenge")
   @CommandLabel("Respond to a scrutineer’s challenge")
-  record AnswerChallenge(long place, String text) implements ScrutinyCommand {}
+  record AnswerChallenge(@Stored("place") long sequence, String text) implements ScrutinyCommand {}
 }

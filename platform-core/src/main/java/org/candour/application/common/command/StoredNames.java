@@ -17,6 +17,14 @@ public final class StoredNames {
   }
 
   /**
+   * Returns the stored name of a record component, which the API also uses for an event's fields.
+   */
+  public static String of(RecordComponent component) {
+    Stored stored = component.getAnnotation(Stored.class);
+    return stored == null || stored.value().isEmpty() ? component.getName() : stored.value();
+  }
+
+  /**
    * Returns the stored name of a record component, given its Java name. Any other property fails,
    * so that a method named like a getter is never stored by accident.
    */
@@ -24,8 +32,7 @@ public final class StoredNames {
     requireStored(type);
     for (RecordComponent component : type.getRecordComponents()) {
       if (component.getName().equals(javaName)) {
-        Stored stored = component.getAnnotation(Stored.class);
-        return stored == null || stored.value().isEmpty() ? javaName : stored.value();
+        return of(component);
       }
     }
     throw new IllegalStateException(javaName + " is not a component of " + type);

@@ -12,7 +12,7 @@ public sealed interface WebhookCommand extends Command {
    */
   @Stored("TellProgram")
   @CommandLabel("Add an integration")
-  record TellProgram(String address, Set<String> kinds) implements WebhookCommand {
+  record RegisterWebhook(String address, Set<String> kinds) implements WebhookCommand {
     /** Omits the URL, which may contain credentials. */
     @Override
     public String toString() {
@@ -23,14 +23,14 @@ public sealed interface WebhookCommand extends Command {
   /** Rotates a webhook's secret. The old secret remains valid for one day. */
   @Stored("RenewCallbackSecret")
   @CommandLabel("Create a new secret for an integration")
-  record RenewCallbackSecret(String callback) implements WebhookCommand {}
+  record RotateWebhookSecret(@Stored("callback") String webhook) implements WebhookCommand {}
 
   @Stored("TellProgramNoMore")
   @CommandLabel("Remove an integration")
-  record TellProgramNoMore(String callback) implements WebhookCommand {}
+  record DisableWebhook(@Stored("callback") String webhook) implements WebhookCommand {}
 
   /** Retries a failed webhook message, identified by its id. */
   @Stored("TellProgramAgain")
   @CommandLabel("Resend a notification to an integration")
-  record TellProgramAgain(String change) implements WebhookCommand {}
+  record RetryWebhookMessage(String change) implements WebhookCommand {}
 }

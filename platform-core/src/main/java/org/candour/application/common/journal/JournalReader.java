@@ -56,9 +56,9 @@ public final class JournalReader {
   }
 
   private static boolean givesAnswer(JournalEntry entry, CorrectionEvent.Corrected redaction) {
-    return entry.sequence() == redaction.place()
+    return entry.sequence() == redaction.sequence()
         || (entry.event() instanceof CorrectionEvent.Corrected correction
-            && correction.place() == redaction.place()
+            && correction.sequence() == redaction.sequence()
             && correction.field().equals(redaction.field()));
   }
 

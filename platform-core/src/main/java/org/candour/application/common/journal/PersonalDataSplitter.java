@@ -19,7 +19,7 @@ import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.PersonEvent.ContactDetailsSet;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.proof.ByteString;
 
@@ -31,7 +31,7 @@ final class PersonalDataSplitter {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int SALT = 16;
   private static final Set<String> ABSENCE_DATES =
-      Set.of(HowToReach.COVERED_FROM, HowToReach.COVERED_UNTIL);
+      Set.of(ContactDetailsSet.COVERED_FROM, ContactDetailsSet.COVERED_UNTIL);
 
   private final Framework framework;
   private final List<StoredValue> values = new ArrayList<>();

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.candour.application.common.command.StoredNames;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.AccessEvent.AccessEnded;
+import org.candour.domain.journal.AccessEvent.AccessRevoked;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
 import org.candour.domain.journal.AccessEvent.ConflictEnded;
-import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
+import org.candour.domain.journal.AccessEvent.RepresentativeRemoved;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;
 import org.candour.domain.journal.AgendaEvent.InvitationEnded;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
@@ -28,7 +28,7 @@ import org.candour.domain.journal.RetentionEvent.HoldLifted;
 import org.candour.domain.journal.RetentionEvent.HoldPlaced;
 import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
-import org.candour.domain.journal.WebhookEvent.ProgramTold;
+import org.candour.domain.journal.WebhookEvent.WebhookSwitched;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.FamilyFields;
 
@@ -50,9 +50,10 @@ public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
           kind(CaseOpened.class, event -> set(event, "reference")),
           kind(ConflictDeclared.class, event -> set(event, "conflict", event.person())),
           kind(ConflictEnded.class, event -> lift(event, "conflict", event.person())),
-          kind(AccessEnded.class, event -> set(event, "access", event.person())),
+          kind(AccessRevoked.class, event -> set(event, "access", event.person())),
           kind(
-              TakesPartNoLonger.class, event -> set(event, "part", event.agency(), event.person())),
+              RepresentativeRemoved.class,
+              event -> set(event, "part", event.agency(), event.person())),
           kind(ReviewerRemoved.class, event -> set(event, "reviewer", event.appointment())),
           kind(
               ReturnRestricted.class,
@@ -71,7 +72,7 @@ public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
           kind(
               PublicReferralEvent.PublicReferralRedacted.class,
               event -> set(event, "redaction", event.reference(), event.places())),
-          kind(ProgramTold.class, Protection::ofWebhook),
+          kind(WebhookSwitched.class, Protection::ofWebhook),
           kind(PublicReferralHandled.class, Protection::ofReferral),
           kind(
               PublicReferralEvent.ReferralConflictRecorded.class,
@@ -116,15 +117,16 @@ public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
     return List.of(new Protection(List.of(key), true, event.withAnswers(Map.of())));
   }
 
-  private static List<Protection> ofWebhook(ProgramTold event) {
-    return event.told()
+  private static List<Protection> ofWebhook(WebhookSwitched event) {
+    return event.enabled()
         ? List.of()
-        : set(new ProgramTold(event.callback(), "", Set.of(), false), "webhook", event.callback());
+        : set(
+            new WebhookSwitched(event.webhook(), "", Set.of(), false), "webhook", event.webhook());
   }
 
   private static List<Protection> ofWithdrawal(Corrected event) {
     return event.field().equals(Corrected.WITHDRAWN)
-        ? set(event, "entry", event.place())
+        ? set(event, "entry", event.sequence())
         : List.of();
   }
 

@@ -35,7 +35,7 @@ public final class RollingUpgrade {
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS = Set.of();
 
   private static final Set<Class<? extends JournalEvent>> RELEASE_1_2_EVENTS =
-      Set.of(ReviewEvent.ReviewSetAside.class);
+      Set.of(ReviewEvent.ReviewEndedEarly.class);
 
   private static final Set<Class<? extends JournalEvent>> RELEASE_1_1_EVENTS =
       Set.of(
@@ -100,8 +100,10 @@ public final class RollingUpgrade {
     return switch (reader) {
       case RELEASE_1_0 -> false;
       case RELEASE_1_1 -> isServing(RELEASE_1_0_LEASE, tx);
-      case RELEASE_1_2 -> isServing(RELEASE_1_1_LEASE, tx) || isOlderServing(OldestReader.RELEASE_1_1, tx);
-      case UNRELEASED -> isServing(RELEASE_1_2_LEASE, tx) || isOlderServing(OldestReader.RELEASE_1_2, tx);
+      case RELEASE_1_2 ->
+          isServing(RELEASE_1_1_LEASE, tx) || isOlderServing(OldestReader.RELEASE_1_1, tx);
+      case UNRELEASED ->
+          isServing(RELEASE_1_2_LEASE, tx) || isOlderServing(OldestReader.RELEASE_1_2, tx);
     };
   }
 

@@ -28,12 +28,12 @@ final class ClosedPartnershipPolicy {
           AppointmentCommand.EndAppointment.class,
           PersonCommand.EndSessions.class,
           InvitationCommand.WithdrawInvitation.class,
-          AccessCommand.EndAccess.class,
+          AccessCommand.RevokeAccess.class,
           AccessCommand.RefuseAccess.class,
-          AccessCommand.EndPart.class,
+          AccessCommand.RemoveRepresentative.class,
           AccessCommand.DeclareConflict.class,
           AgendaCommand.EndInvitation.class,
-          WebhookCommand.TellProgramNoMore.class);
+          WebhookCommand.DisableWebhook.class);
 
   private static final Set<Class<? extends Command>> REMOVE_DATA =
       Set.of(
@@ -44,7 +44,7 @@ final class ClosedPartnershipPolicy {
           PublicReferralCommand.DeclineReferrals.class,
           PublicReferralCommand.EraseReferral.class,
           PublicationCommand.WithdrawRelease.class,
-          PolicyDraftCommand.ThrowAwayDrafts.class);
+          PolicyDraftCommand.DeleteDrafts.class);
 
   /**
    * Holds and unanswered challenges block erasure, so they must remain under the unit's control.
@@ -60,8 +60,8 @@ final class ClosedPartnershipPolicy {
   private ClosedPartnershipPolicy() {}
 
   static boolean allows(Command command, PartnershipData data) {
-    if (command instanceof AccessCommand.AgreeOnAccess agreement) {
-      return agreement.act() != AccessEvent.AnswerAgreed.Reply.GIVE;
+    if (command instanceof AccessCommand.ApproveAccessDecision agreement) {
+      return agreement.act() != AccessEvent.AccessDecisionApproved.Reply.GIVE;
     }
     if (command instanceof PublicReferralCommand.RecordReferralConflict conflict) {
       return conflict.conflicted();
@@ -71,7 +71,7 @@ final class ClosedPartnershipPolicy {
       return data.ownJournal().entries().stream()
           .anyMatch(
               entry ->
-                  entry.sequence() == withdrawal.place()
+                  entry.sequence() == withdrawal.sequence()
                       && entry.event() instanceof AppointmentEvent.Appointed);
     }
     return command instanceof CompleteRestoreTask

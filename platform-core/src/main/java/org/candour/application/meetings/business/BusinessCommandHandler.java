@@ -84,11 +84,11 @@ record BusinessCommandHandler(
                   question.question())));
     } else if (command instanceof BusinessCommand.AnswerQuestion answer) {
       return new QuestionAnswered(
-          meeting(), answer.place(), texts(Map.of(BusinessEvent.RESPONSE, answer.response())));
+          meeting(), answer.sequence(), texts(Map.of(BusinessEvent.RESPONSE, answer.response())));
     } else if (command instanceof BusinessCommand.PublishMeeting publish && !publish.published()) {
       return new MeetingPublished(meeting(), false);
     } else if (command instanceof BusinessCommand.WithdrawBusinessEntry withdraw) {
-      return withdrawal(withdraw.place());
+      return withdrawal(withdraw.sequence());
     }
     throw new IllegalArgumentException("Publishing needs the disclosure check");
   }

@@ -175,7 +175,10 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
       requireReadable();
     }
     Optional<Submission> sent =
-        views().status().waiting().filter(waiting -> waiting.sequence() == answerMinutes.place());
+        views()
+            .status()
+            .waiting()
+            .filter(waiting -> waiting.sequence() == answerMinutes.sequence());
     String hash =
         sent.flatMap(
                 waiting ->
@@ -191,7 +194,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
                 meeting,
                 new MinutesAnswered(
                     meeting,
-                    answerMinutes.place(),
+                    answerMinutes.sequence(),
                     hash,
                     answerMinutes.confirms(),
                     answerMinutes.reason().isBlank()

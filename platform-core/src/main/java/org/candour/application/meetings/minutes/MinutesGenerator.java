@@ -20,8 +20,8 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
-import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
-import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
+import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
@@ -200,7 +200,7 @@ record MinutesGenerator(
         + (invitee.seats().isEmpty() ? "" : " (" + String.join("; ", invitee.seats()) + ")")
         + invitee
             .reply()
-            .flatMap(MeetingEvent.MeetingAnswered::deputy)
+            .flatMap(MeetingEvent.MeetingInvitationAnswered::deputy)
             .map(deputy -> ", represented by " + name(deputy))
             .orElse("");
   }
@@ -211,9 +211,9 @@ record MinutesGenerator(
     for (KnownEntry known : bodyFile.journal().known()) {
       if (known.isActive() && known.event() instanceof MeetingCalled meetingCalled) {
         set.put(meetingCalled.meeting(), meetingCalled.startsAt());
-      } else if (known.isActive() && known.event() instanceof MeetingMoved meetingMoved) {
+      } else if (known.isActive() && known.event() instanceof MeetingRescheduled meetingMoved) {
         set.put(meetingMoved.meeting(), meetingMoved.startsAt());
-      } else if (known.isActive() && known.event() instanceof MeetingCalledOff meetingCalledOff) {
+      } else if (known.isActive() && known.event() instanceof MeetingCancelled meetingCalledOff) {
         set.remove(meetingCalledOff.meeting());
       }
     }

@@ -171,7 +171,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
                 actionAgreed.displayTextOf(ActionAgreed.TEXT),
                 view.framework().register().agencyName(actionAgreed.agency())
                     + actionAgreed.person().map(person -> ", " + of.name(person)).orElse(""),
-                LondonTime.format(actionAgreed.by())))
+                LondonTime.format(actionAgreed.dueOn())))
         : Stream.empty();
   }
 }

@@ -46,7 +46,7 @@ record PackReviewSnapshot(
         .forEach(
             entry -> {
               if (entry.event() instanceof Corrected correction) {
-                corrected.put(correction.place(), entry.sequence());
+                corrected.put(correction.sequence(), entry.sequence());
               }
             });
     return new PackReviewSnapshot(

@@ -12,8 +12,8 @@ import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.CommandContext;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
-import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
@@ -75,8 +75,8 @@ public record AssignmentNotifier(
     new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
     entries.stream()
         .map(JournalEntry::event)
-        .filter(SittingPlanned.class::isInstance)
-        .map(SittingPlanned.class::cast)
+        .filter(DecisionScheduled.class::isInstance)
+        .map(DecisionScheduled.class::cast)
         .filter(planned -> !wasListed(planned.item(), earlier))
         .forEach(planned -> listed(planned, recipients));
     entries.stream()
@@ -198,11 +198,12 @@ public record AssignmentNotifier(
   /** Rescheduling a meeting plans each of its items again, which is no news. */
   private static boolean wasListed(String item, List<JournalEntry> earlier) {
     return earlier.stream()
-        .anyMatch(entry -> entry.event() instanceof SittingPlanned old && old.item().equals(item));
+        .anyMatch(
+            entry -> entry.event() instanceof DecisionScheduled old && old.item().equals(item));
   }
 
   /** Notifies a body's members of an item that is added after they were invited. */
-  private void listed(SittingPlanned sittingPlanned, TaskRecipients recipients) {
+  private void listed(DecisionScheduled sittingPlanned, TaskRecipients recipients) {
     Set<PersonId> invited =
         new MeetingInvitationNotifier(mailEnqueuer())
             .aboutToBeInvited(sittingPlanned.body(), sittingPlanned.meeting());

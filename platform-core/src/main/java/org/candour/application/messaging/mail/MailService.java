@@ -51,12 +51,12 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static MailView apply(CommandContext context, MailCommand command) {
-    if (command instanceof MailCommand.ChooseMail chooseMail) {
+    if (command instanceof MailCommand.SetEmailPreference chooseMail) {
       context
           .repository(OutboxRepository.class)
           .setDailyDigest(context.partnership(), context.person(), chooseMail.daily());
     } else {
-      retry(context, (MailCommand.SendAgain) command);
+      retry(context, (MailCommand.RetryEmail) command);
     }
     return new MailViewBuilder(context.request()).view();
   }
@@ -100,7 +100,7 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
     }
   }
 
-  private static void retry(CommandContext context, MailCommand.SendAgain sendAgain) {
+  private static void retry(CommandContext context, MailCommand.RetryEmail sendAgain) {
     if (!context.caller().inBusinessUnit()) {
       throw RollbackException.refused(
           Reason.authority("Only the business unit can resend an email.")

@@ -12,9 +12,9 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
-import org.candour.domain.journal.MeetingEvent.MeetingLinked;
-import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
+import org.candour.domain.journal.MeetingEvent.MeetingDetailsSet;
+import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -135,10 +135,10 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
             .map(JournalEntry::event)
             .filter(
                 event ->
-                    (event instanceof MeetingMoved moved && moved.meeting().equals(meeting))
-                        || (event instanceof MeetingLinked meetingLinked
+                    (event instanceof MeetingRescheduled moved && moved.meeting().equals(meeting))
+                        || (event instanceof MeetingDetailsSet meetingLinked
                             && meetingLinked.meeting().equals(meeting))
-                        || (event instanceof MeetingCalledOff off && off.meeting().equals(meeting)))
+                        || (event instanceof MeetingCancelled off && off.meeting().equals(meeting)))
             .count();
   }
 

@@ -98,7 +98,7 @@ public final class ReturnNotifier {
   private static Stream<PersonId> recipients(
       CommandContext context, UpdatedCase update, JournalEntry entry) {
     JournalEvent event = entry.event();
-    if (event instanceof ReturnEvent.MoreTimeAsked
+    if (event instanceof ReturnEvent.MoreTimeRequested
         || event instanceof ReturnEvent.ColleagueProposed) {
       return answerers(context, update, entry);
     }
@@ -109,7 +109,7 @@ public final class ReturnNotifier {
           : Stream.empty();
     }
     if (event instanceof ReturnEvent.ReturnProposalAnswered answered) {
-      return Journal.of(update.journal()).find(answered.place()).stream()
+      return Journal.of(update.journal()).find(answered.sequence()).stream()
           .map(proposal -> proposal.entry().metadata().by().person());
     }
     if (event instanceof ReturnEvent.ReturnUploaded uploaded && context.caller().inBusinessUnit()) {
@@ -312,8 +312,8 @@ public final class ReturnNotifier {
         loaded
             .caseFile()
             .journal()
-            .find(answered.place())
-            .filter(proposal -> proposal.event() instanceof ReturnEvent.MoreTimeAsked)
+            .find(answered.sequence())
+            .filter(proposal -> proposal.event() instanceof ReturnEvent.MoreTimeRequested)
             .isPresent();
     String request =
         moreTime ? "request for more time" : "request to pass the return to a colleague";

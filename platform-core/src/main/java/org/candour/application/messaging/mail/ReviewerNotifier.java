@@ -53,7 +53,7 @@ public final class ReviewerNotifier {
                       "Action needed: reply to a written request",
                       "You have a written request about your review."
                           + asked
-                              .by()
+                              .dueOn()
                               .map(day -> " Please reply by " + MailDates.full(day) + ".")
                               .orElse(""),
                       "Read the request and reply",

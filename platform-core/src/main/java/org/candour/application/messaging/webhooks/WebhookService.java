@@ -31,7 +31,7 @@ import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.messaging.webhooks.WebhooksView.NewSecret;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.domain.journal.ChangeKind;
-import org.candour.domain.journal.WebhookEvent.ProgramTold;
+import org.candour.domain.journal.WebhookEvent.WebhookSwitched;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.SpellingSuggester;
 
@@ -110,21 +110,21 @@ public class WebhookService {
   }
 
   private Optional<NewSecret> apply(CommandContext context, WebhookCommand command) {
-    if (command instanceof WebhookCommand.TellProgram tellProgram) {
+    if (command instanceof WebhookCommand.RegisterWebhook tellProgram) {
       return Optional.of(register(context, tellProgram));
     }
-    if (command instanceof WebhookCommand.RenewCallbackSecret renewCallbackSecret) {
-      return Optional.of(rotateSecret(context, find(context, renewCallbackSecret.callback())));
+    if (command instanceof WebhookCommand.RotateWebhookSecret renewCallbackSecret) {
+      return Optional.of(rotateSecret(context, find(context, renewCallbackSecret.webhook())));
     }
-    if (command instanceof WebhookCommand.TellProgramNoMore tellProgramNoMore) {
-      WebhookRow row = find(context, tellProgramNoMore.callback());
+    if (command instanceof WebhookCommand.DisableWebhook tellProgramNoMore) {
+      WebhookRow row = find(context, tellProgramNoMore.webhook());
       appendToJournal(context, row, false);
       context
           .repository(WebhookRepository.class)
           .put(context.partnership(), row.endedAt(context.now()));
       return Optional.empty();
     }
-    String id = ((WebhookCommand.TellProgramAgain) command).change();
+    String id = ((WebhookCommand.RetryWebhookMessage) command).change();
     if (!context
         .repository(OutboxRepository.class)
         .requeue(context.partnership(), id, context.now())) {
@@ -135,7 +135,7 @@ public class WebhookService {
     return Optional.empty();
   }
 
-  private NewSecret register(CommandContext context, WebhookCommand.TellProgram tellProgram) {
+  private NewSecret register(CommandContext context, WebhookCommand.RegisterWebhook tellProgram) {
     WebhookUrlValidator address = new WebhookUrlValidator(tellProgram.address(), guard);
     RollbackException.refuseIfAny(address.validate());
     if (SandboxId.isSandbox(context.partnership())) {
@@ -224,6 +224,6 @@ public class WebhookService {
   /** Records the destination, and who chose it, in the partnership's journal. */
   private static void appendToJournal(CommandContext context, WebhookRow row, boolean active) {
     PartnershipJournal.append(
-        context, List.of(new ProgramTold(row.id(), row.server(), row.kinds(), active)));
+        context, List.of(new WebhookSwitched(row.id(), row.server(), row.kinds(), active)));
   }
 }

@@ -171,10 +171,10 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
     if (command instanceof CalendarCommand.CloseDays closeDays) {
       return new CalendarEvent.DaysClosed(closeDays.from(), closeDays.until(), closeDays.name());
     }
-    if (command instanceof CalendarCommand.OpenDays openDays) {
+    if (command instanceof CalendarCommand.ReopenDays openDays) {
       boolean clears =
           Engine.closures(journal.entries())
-              .at(openDays.place())
+              .at(openDays.sequence())
               .filter(closure -> request.caller().canManageCalendar() && closure.counts())
               .map(
                   closure ->
@@ -182,12 +182,13 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
                               request, new CalendarVersionBuilder(request).opening(closure))
                           .clears())
               .orElse(false);
-      return new CalendarEvent.DaysOpened(
-          openDays.place(), clears, reason(Optional.of(openDays.reason())));
+      return new CalendarEvent.DaysReopened(
+          openDays.sequence(), clears, reason(Optional.of(openDays.reason())));
     }
-    CalendarCommand.AnswerDays answerDays = (CalendarCommand.AnswerDays) command;
-    return new CalendarEvent.DaysAnswered(
-        answerDays.place(), answerDays.agrees(), reason(answerDays.reason()));
+    CalendarCommand.DecideCalendarChange answerDays =
+        (CalendarCommand.DecideCalendarChange) command;
+    return new CalendarEvent.CalendarChangeDecided(
+        answerDays.sequence(), answerDays.agrees(), reason(answerDays.reason()));
   }
 
   private static Map<String, Value> reason(Optional<String> reason) {

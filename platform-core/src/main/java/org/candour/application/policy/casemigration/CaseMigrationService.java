@@ -43,7 +43,7 @@ public record CaseMigrationService(
    * @param command the cases by reference; none means all eligible cases
    */
   public Outcome<CaseMigrationView> begin(
-      TenantUser user, CaseMigrationCommand.MoveCases command, CommandOptions options) {
+      TenantUser user, CaseMigrationCommand.MigrateCases command, CommandOptions options) {
     Outcome<CaseMigrationView> outcome =
         runner.write(
             user,
@@ -59,7 +59,7 @@ public record CaseMigrationService(
   }
 
   private static CommandRunner.Written<CaseMigrationView> start(
-      CommandContext context, CaseMigrationCommand.MoveCases command) {
+      CommandContext context, CaseMigrationCommand.MigrateCases command) {
     RequestContext request = context.request();
     validate(request, command.version());
     Map<String, String> chosen = chosen(request, command);
@@ -94,7 +94,7 @@ public record CaseMigrationService(
 
   /** Returns the requested cases, by id, from those that the dry run found eligible. */
   private static Map<String, String> chosen(
-      RequestContext request, CaseMigrationCommand.MoveCases command) {
+      RequestContext request, CaseMigrationCommand.MigrateCases command) {
     TrialFindings found = findings(request, command.version());
     Predicate<String> opens = AccessibleCaseFilter.of(request);
     Map<String, String> eligible =
@@ -214,7 +214,7 @@ public record CaseMigrationService(
     Outcome<String> outcome =
         runner.write(
             new TenantUser(partnership, move.person()),
-            new CaseMigrationCommand.MoveCases(move.framework(), List.of(row.reference())),
+            new CaseMigrationCommand.MigrateCases(move.framework(), List.of(row.reference())),
             CommandOptions.now(),
             Optional.of(row.reference()),
             context -> recordMigration(context, move, row, shown),

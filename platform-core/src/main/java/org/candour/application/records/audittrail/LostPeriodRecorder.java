@@ -128,7 +128,7 @@ final class LostPeriodRecorder {
     Map<Long, String> hashes = new HashMap<>();
     for (LoggedProtection line : lost) {
       if (line.protection().event() instanceof Corrected withdrawal) {
-        standing.removeIf(earlier -> earlier.hash().equals(hashes.get(withdrawal.place())));
+        standing.removeIf(earlier -> earlier.hash().equals(hashes.get(withdrawal.sequence())));
       }
       hashes.put(line.sequence(), line.hash());
       standing.add(line);

@@ -22,10 +22,10 @@ import org.candour.application.common.store.webhooks.WebhookRepository;
 import org.candour.application.common.store.webhooks.WebhookRow;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.AccessEvent.AccessGiven;
+import org.candour.domain.journal.AccessEvent.AccessGranted;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
 import org.candour.domain.journal.AccessEvent.ConflictEnded;
-import org.candour.domain.journal.AccessEvent.TakesPart;
+import org.candour.domain.journal.AccessEvent.RepresentativeAdded;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;
 import org.candour.domain.journal.AgendaEvent.InvitationEnded;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
@@ -48,7 +48,7 @@ import org.candour.domain.journal.RetentionEvent.HoldPlaced;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
-import org.candour.domain.journal.WebhookEvent.ProgramTold;
+import org.candour.domain.journal.WebhookEvent.WebhookSwitched;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.family.Family;
 import org.candour.engine.retention.RetentionStatus;
@@ -67,8 +67,8 @@ final class ProtectionRepeater {
   private static final Set<Class<?>> OPENINGS =
       Set.of(
           Appointed.class,
-          TakesPart.class,
-          AccessGiven.class,
+          RepresentativeAdded.class,
+          AccessGranted.class,
           ConflictEnded.class,
           HoldLifted.class);
 
@@ -108,8 +108,8 @@ final class ProtectionRepeater {
       handleReferral(referral);
     } else if (event instanceof PublicReferralEvent.ReferralConflictRecorded conflict) {
       closeReferral(conflict);
-    } else if (event instanceof ProgramTold webhook) {
-      endWebhook(webhook.callback());
+    } else if (event instanceof WebhookSwitched webhook) {
+      endWebhook(webhook.webhook());
     } else if (event instanceof PublicReferralEvent.PublicReferralRedacted redaction) {
       redactReferral(redaction);
     } else if (!hasTarget(event)) {
@@ -188,7 +188,7 @@ final class ProtectionRepeater {
         .active()
         .anyMatch(
             known ->
-                known.sequence() == withdrawal.place()
+                known.sequence() == withdrawal.sequence()
                     && OPENINGS.contains(known.event().getClass()))) {
       repeated.add(
           withdrawal.withAnswers(
@@ -270,7 +270,7 @@ final class ProtectionRepeater {
     for (WebhookRow row : webhooks.all(partnership)) {
       if (row.id().equals(webhook) && row.ended().isEmpty()) {
         webhooks.put(partnership, row.endedAt(entries.now()));
-        repeated.add(new ProgramTold(webhook, row.server(), row.kinds(), false));
+        repeated.add(new WebhookSwitched(webhook, row.server(), row.kinds(), false));
       }
     }
   }

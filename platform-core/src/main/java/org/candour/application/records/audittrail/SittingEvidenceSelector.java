@@ -24,7 +24,7 @@ import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
-import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -103,7 +103,7 @@ record SittingEvidenceSelector(
 
   private static boolean concerns(JournalEvent event, Sitting sitting, Set<Long> content) {
     if (event instanceof Corrected corrected) {
-      return content.contains(corrected.place());
+      return content.contains(corrected.sequence());
     }
     if (event instanceof ItemListed
         || event instanceof InterestDeclared
@@ -119,7 +119,7 @@ record SittingEvidenceSelector(
     if (event instanceof MeetingCalled meetingCalled) {
       return Optional.of(meetingCalled.meeting());
     }
-    if (event instanceof MeetingMoved meetingMoved) {
+    if (event instanceof MeetingRescheduled meetingMoved) {
       return Optional.of(meetingMoved.meeting());
     }
     return event instanceof AttendanceEvent attendance

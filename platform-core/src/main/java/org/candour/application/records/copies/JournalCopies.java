@@ -109,13 +109,13 @@ final class JournalCopies {
   }
 
   private JournalEntry original(JournalEntry entry) {
-    return entry.event() instanceof Corrected correction ? entry(correction.place()) : entry;
+    return entry.event() instanceof Corrected correction ? entry(correction.sequence()) : entry;
   }
 
   private void add(JournalEntry entry, Erasure answer, Value left) {
     long sequence =
         entry.event() instanceof Corrected correction && correction.field().equals(answer.field())
-            ? correction.place()
+            ? correction.sequence()
             : entry.sequence();
     boolean superseded =
         journal.stream()
@@ -123,7 +123,7 @@ final class JournalCopies {
                 later ->
                     later.sequence() > entry.sequence()
                         && later.event() instanceof Corrected correction
-                        && correction.place() == sequence
+                        && correction.sequence() == sequence
                         && correction.field().equals(answer.field()));
     boolean whole =
         superseded

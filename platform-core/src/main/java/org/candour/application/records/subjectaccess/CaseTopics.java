@@ -199,8 +199,8 @@ final class CaseTopics {
   private JournalEntry original(JournalEntry entry) {
     JournalEntry earlier =
         entry.event() instanceof CorrectionEvent.Corrected correction
-                && correction.place() < entry.sequence()
-            ? entries.get(correction.place())
+                && correction.sequence() < entry.sequence()
+            ? entries.get(correction.sequence())
             : null;
     return earlier == null ? entry : original(earlier);
   }

@@ -147,7 +147,7 @@ record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTas
             asked ->
                 asked.review().equals(due.review())
                     && asked.step().equals(due.step())
-                    && asked.by().isPresent())
+                    && asked.dueOn().isPresent())
         .filter(
             asked ->
                 StepDeadline.agencyOf(due.owner().code())
@@ -160,7 +160,7 @@ record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTas
   /** A step without an extension of its own moved with that of a decision. */
   private Optional<Value> extensionReason(Journal journal, String step) {
     return journal
-        .active(ProgressEvent.Extended.class)
+        .active(ProgressEvent.DeadlineExtended.class)
         .filter(each -> each.review().equals(review.review()))
         .reduce(
             (earlier, later) ->

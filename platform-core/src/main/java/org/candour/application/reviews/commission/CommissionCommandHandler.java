@@ -198,7 +198,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
         List.of(
             new CommissionEvent.ReviewerAsked(
                 review.id(),
-                command.by(),
+                command.dueOn(),
                 text(CommissionEvent.MESSAGE, Optional.of(command.text())))));
   }
 

@@ -147,7 +147,7 @@ class CaseAccessEnforcementTest {
     assertFalse(at.hasAccess("clerk", references.get(0)));
     done(
         at.executeAccessCommand(
-            "manager", references.get(0), new AccessCommand.TakePart(clerk, "icb", true)));
+            "manager", references.get(0), new AccessCommand.AddRepresentative(clerk, "icb", true)));
     assertTrue(at.hasAccess("clerk", references.get(0)));
     done(at.executeAccessCommand("second", references.get(1), conflict("second")));
     done(at.executeAccessCommand("director", references.get(1), conflict("director")));
@@ -156,7 +156,7 @@ class CaseAccessEnforcementTest {
         at.executeAccessCommand(
             "manager",
             references.get(2),
-            new AccessCommand.GiveAccess(new PersonId("head"), LocalDate.of(2026, 1, 20))));
+            new AccessCommand.GrantAccess(new PersonId("head"), LocalDate.of(2026, 1, 20))));
     assertListsMatchAccess(at, references);
     assertTrue(at.hasAccess("head", references.get(2)));
     Fixture after = at.later(Duration.ofDays(7));
@@ -314,7 +314,9 @@ class CaseAccessEnforcementTest {
     at.requestAccess("head", reference);
     assertEquals(
         1,
-        at.journal(reference).stream().filter(AccessEvent.AccessAsked.class::isInstance).count(),
+        at.journal(reference).stream()
+            .filter(AccessEvent.AccessRequested.class::isInstance)
+            .count(),
         "asked twice, written once");
     assertEquals(1, at.casework().lists().work(at.user("manager"), false, 1).requests().size());
     assertEquals(0, at.casework().lists().work(at.user("officer"), false, 1).requests().size());
@@ -325,7 +327,7 @@ class CaseAccessEnforcementTest {
         at.executeAccessCommand(
             "manager",
             reference,
-            new AccessCommand.GiveAccess(new PersonId("head"), LocalDate.of(2026, 1, 16))));
+            new AccessCommand.GrantAccess(new PersonId("head"), LocalDate.of(2026, 1, 16))));
     assertEquals(0, at.casework().lists().work(at.user("manager"), false, 1).requests().size());
     assertTrue(at.hasAccess("head", reference));
     assertFalse(at.later(Duration.ofDays(3)).hasAccess("head", reference));
@@ -349,16 +351,16 @@ class CaseAccessEnforcementTest {
     String first = at.meeting("manager", id).status().items().get(0).item();
     assertEquals(2, at.meeting("nurse", id).status().items().size());
     assertEquals(0, shown(at, "head", id));
-    done(at.meets("manager", id, new AgendaCommand.Invite(first, new PersonId("head"))));
+    done(at.meets("manager", id, new AgendaCommand.InviteToItem(first, new PersonId("head"))));
     assertEquals(1, shown(at, "head", id));
     assertEquals(1, at.casework().lists().meetings(at.user("head")).get(0).items());
     assertFalse(at.hasAccess("head", firstReference));
     // the same response as for an unknown item
     assertEquals(
-        at.meets("head", id, new AgendaCommand.Invite("no-such-item", new PersonId("clerk"))),
+        at.meets("head", id, new AgendaCommand.InviteToItem("no-such-item", new PersonId("clerk"))),
         assertInstanceOf(
             Outcome.Refused.class,
-            at.meets("head", id, new AgendaCommand.Invite(first, new PersonId("clerk")))));
+            at.meets("head", id, new AgendaCommand.InviteToItem(first, new PersonId("clerk")))));
     assertEquals(0, shown(at.later(Duration.ofDays(8)), "head", id), "its day is over");
     // declaring an interest in the item removes access to its case; the other item stays visible
     done(at.meets("nurse", id, new AgendaCommand.DeclareInterest(first, new PersonId("nurse"))));

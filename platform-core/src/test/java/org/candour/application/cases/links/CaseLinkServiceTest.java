@@ -160,7 +160,7 @@ class CaseLinkServiceTest {
     PanelFixture at = PanelFixture.appointed(db);
     String first = newCase(at);
     String mistaken = newCase(at, first);
-    at.onCase("manager", mistaken, new ReviewCommand.SetAside(Optional.empty(), "Sent twice."));
+    at.onCase("manager", mistaken, new ReviewCommand.VoidCase(Optional.empty(), "Sent twice."));
 
     assertThat(read(at, "manager", first).cases()).allMatch(LinkedCase::openedByMistake).hasSize(1);
     done(execute(at, "manager", first, new UnlinkCase(mistaken)));

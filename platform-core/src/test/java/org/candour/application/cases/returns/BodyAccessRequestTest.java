@@ -59,7 +59,7 @@ class BodyAccessRequestTest {
         done(casework.cases().refer(manager, referral, CommandOptions.now())).reference();
     done(casework.access().requestAccess(clerk, reference, "A sibling.", CommandOptions.now()));
 
-    AccessCommand give = new AccessCommand.GiveAccess(CLERK, UNTIL);
+    AccessCommand give = new AccessCommand.GrantAccess(CLERK, UNTIL);
     for (String member : List.of("director", "inspector", "nurse")) {
       TenantUser user = db.user(member);
       AccessView seen = casework.access().view(user, reference).orElseThrow();
@@ -75,7 +75,7 @@ class BodyAccessRequestTest {
               .execute(
                   user,
                   reference,
-                  AccessCommand.AgreeOnAccess.asMemberAgreement(give),
+                  AccessCommand.ApproveAccessDecision.asMemberAgreement(give),
                   CommandOptions.now()));
     }
     assertTrue(casework.access().hasAccess(clerk, reference));

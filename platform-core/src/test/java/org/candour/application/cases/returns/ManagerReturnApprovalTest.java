@@ -53,7 +53,7 @@ class ManagerReturnApprovalTest {
         asked.changeAccess(
             "manager",
             reference,
-            new AccessCommand.TakePart(new PersonId(person), "police", false));
+            new AccessCommand.AddRepresentative(new PersonId(person), "police", false));
       }
       done(
           asked.execute(
@@ -78,7 +78,7 @@ class ManagerReturnApprovalTest {
     Outcome<ReturnLocator> requestApproval(String person, String manager) {
       return execute(
           person,
-          new ReturnCommand.AskForWord(
+          new ReturnCommand.RequestManagerApproval(
               "review-1",
               "returns",
               "police",

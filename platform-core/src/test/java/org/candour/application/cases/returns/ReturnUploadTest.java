@@ -73,7 +73,7 @@ class ReturnUploadTest {
         panel.changeAccess(
             "manager",
             reference,
-            new AccessCommand.TakePart(new PersonId(person), "council", false));
+            new AccessCommand.AddRepresentative(new PersonId(person), "council", false));
       }
       return new Asked(
           panel,
@@ -290,7 +290,7 @@ class ReturnUploadTest {
     Asked asked = Asked.on(db, PathwayFixtures.withDocumentReturns());
     done(asked.save(asked.uploadLetter("clerk")));
     done(
-        asked.execute("clerk", new ReturnCommand.TakeBackReturn("review-1", "returns", "council")));
+        asked.execute("clerk", new ReturnCommand.WithdrawReturn("review-1", "returns", "council")));
     ReturnUpload review =
         asked.upload("manager", "Review.txt", "Our review.".getBytes(StandardCharsets.UTF_8));
 
@@ -307,7 +307,7 @@ class ReturnUploadTest {
     assertThat(asked.received("clerk").answers()).isEmpty();
 
     done(
-        asked.execute("clerk", new ReturnCommand.TakeBackReturn("review-1", "returns", "council")));
+        asked.execute("clerk", new ReturnCommand.WithdrawReturn("review-1", "returns", "council")));
 
     assertThat(asked.files("nurse")).isEmpty();
     assertThat(

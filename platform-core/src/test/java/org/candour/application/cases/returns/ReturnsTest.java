@@ -71,7 +71,7 @@ class ReturnsTest {
       panel.changeAccess(
           "manager",
           reference,
-          new AccessCommand.TakePart(panel.user(person).person(), "police", contact));
+          new AccessCommand.AddRepresentative(panel.user(person).person(), "police", contact));
     }
 
     ErasureImpact preview(ErasureCommand.Erase command) {
@@ -122,7 +122,7 @@ class ReturnsTest {
     }
 
     Outcome<ReturnLocator> withdraws(String person) {
-      return execute(person, new ReturnCommand.TakeBackReturn("review-1", "returns", "police"));
+      return execute(person, new ReturnCommand.WithdrawReturn("review-1", "returns", "police"));
     }
 
     List<String> textsFor(String person) {

@@ -124,7 +124,7 @@ class MeetingPreparationTest {
                   manager,
                   "panel",
                   meeting.meeting(),
-                  new ScheduleCommand.CallOffMeeting("Snow."),
+                  new ScheduleCommand.CancelMeeting("Snow."),
                   CommandOptions.now()));
     }
 
@@ -295,7 +295,8 @@ class MeetingPreparationTest {
         user -> at.casework.meetings().view(user, "panel", at.meeting.meeting()).orElseThrow();
     assertThat(view.apply(at.manager).undeclaredCases(nurse)).containsExactly(at.reference);
     assertThat(view.apply(at.panel.user("officer")).undeclaredCases(nurse)).isEmpty();
-    at.changeAccess("nurse", at.reference, new AccessCommand.Declare(nurse, Set.of("no-conflict")));
+    at.changeAccess(
+        "nurse", at.reference, new AccessCommand.MakeDeclarations(nurse, Set.of("no-conflict")));
     assertThat(view.apply(at.manager).undeclaredCases(nurse)).isEmpty();
   }
 }

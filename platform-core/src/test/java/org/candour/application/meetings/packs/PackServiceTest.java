@@ -131,7 +131,7 @@ class PackServiceTest {
       panel.changeAccess(
           "manager",
           reference,
-          new AccessCommand.TakePart(panel.user("clerk").person(), "council", true));
+          new AccessCommand.AddRepresentative(panel.user("clerk").person(), "council", true));
       return new Fixture(panel, reference, new PackTarget.OfReview(reference, "review-1"));
     }
 
@@ -144,12 +144,13 @@ class PackServiceTest {
     void grantsAccess(String name) {
       PersonId person = panel.user(name).person();
       AccessService access = panel.casework().access();
-      panel.changeAccess("manager", reference, new AccessCommand.EndPart(person, "council"));
+      panel.changeAccess(
+          "manager", reference, new AccessCommand.RemoveRepresentative(person, "council"));
       done(access.requestAccess(panel.user(name), reference, "An audit.", CommandOptions.now()));
       panel.changeAccess(
           "manager",
           reference,
-          new AccessCommand.GiveAccess(person, LondonTime.dayOf(panel.now()).plusDays(7)));
+          new AccessCommand.GrantAccess(person, LondonTime.dayOf(panel.now()).plusDays(7)));
     }
 
     PackService service() {
@@ -541,7 +542,7 @@ class PackServiceTest {
     Fixture ground = Fixture.on(db);
     ground.makes();
     PanelFixture later = ground.later(2).panel();
-    ReturnCommand back = new ReturnCommand.TakeBackReturn("review-1", "returns", "police");
+    ReturnCommand back = new ReturnCommand.WithdrawReturn("review-1", "returns", "police");
     done(
         later
             .casework()

@@ -284,7 +284,9 @@ class MailTest {
                 .casework()
                 .mail()
                 .execute(
-                    panel.user("manager"), new MailCommand.ChooseMail(true), CommandOptions.now()));
+                    panel.user("manager"),
+                    new MailCommand.SetEmailPreference(true),
+                    CommandOptions.now()));
     assertTrue(chosen.daily());
     referred(panel, NOW);
     assertEquals(List.of(), sent(panel, minutes(60)));
@@ -344,7 +346,7 @@ class MailTest {
       assertEquals(MailFailure.REFUSED, failed.why());
       assertTrue(view.unreached().stream().anyMatch(unreached -> unreached.name().equals("nurse")));
 
-      MailCommand.SendAgain again = new MailCommand.SendAgain(failed.mail());
+      MailCommand.RetryEmail again = new MailCommand.RetryEmail(failed.mail());
       assertInstanceOf(
           Outcome.Refused.class,
           casework.mail().execute(panel.user("director"), again, CommandOptions.now()));
@@ -437,15 +439,17 @@ class MailTest {
     assertEquals(0, first.number());
 
     panel.execute(
-        meeting, new ScheduleCommand.MoveMeeting(new AtInstant(starts.start().plusSeconds(3600))));
+        meeting,
+        new ScheduleCommand.RescheduleMeeting(new AtInstant(starts.start().plusSeconds(3600))));
     panel.execute(
-        meeting, new ScheduleCommand.MoveMeeting(new AtInstant(starts.start().plusSeconds(7200))));
+        meeting,
+        new ScheduleCommand.RescheduleMeeting(new AtInstant(starts.start().plusSeconds(7200))));
     List<RenderedMail> moved = sent(panel, minutes(3));
     assertEquals(1, moved.size(), "the last says it");
     assertEquals(2, moved.get(0).invitation().orElseThrow().number());
     assertEquals(first.uid(), moved.get(0).invitation().orElseThrow().uid());
 
-    panel.execute(meeting, new ScheduleCommand.CallOffMeeting("The chair is ill."));
+    panel.execute(meeting, new ScheduleCommand.CancelMeeting("The chair is ill."));
     List<RenderedMail> off = sent(panel, minutes(3));
     assertTrue(off.get(0).invitation().orElseThrow().cancelled());
     assertFalse(off.toString().contains("ill."));
@@ -473,7 +477,7 @@ class MailTest {
         .containsExactly("inspector INVITED 2", "successor REMOVED 1");
 
     db.endAppointments("inspector", LocalDate.of(2026, 1, 1));
-    panel.execute(meeting, new ScheduleCommand.CallOffMeeting("Snow."));
+    panel.execute(meeting, new ScheduleCommand.CancelMeeting("Snow."));
     assertThat(calendars(sent(panel, minutes(3))))
         .containsExactly("director CANCELLED 1", "inspector CANCELLED 4");
   }
@@ -503,7 +507,7 @@ class MailTest {
     PanelFixture panel = withEmailAddresses(db, "director");
     String meeting = booked(panel);
     panel.execute(meeting, new ScheduleCommand.SetMeetingDetails("", "Room\t2", Optional.of(90)));
-    panel.execute(meeting, new ScheduleCommand.LinkMeeting("https://video.example.org/1"));
+    panel.execute(meeting, new ScheduleCommand.SetMeetingLink("https://video.example.org/1"));
     assertThat(sent(panel, minutes(3)))
         .extracting(mail -> mail.invitation().orElseThrow().details())
         .containsExactly(
@@ -538,7 +542,7 @@ class MailTest {
     panel.execute(meeting, Commands.listItem(second));
     assertThat(lines(sent(panel, minutes(3)))).singleElement().asString().contains("On the agenda");
     AtInstant later = new AtInstant(PanelFixture.TEN.plusSeconds(3600));
-    panel.execute(meeting, new ScheduleCommand.MoveMeeting(later));
+    panel.execute(meeting, new ScheduleCommand.RescheduleMeeting(later));
     List<RenderedMail> moved = sent(panel, minutes(3));
     assertThat(lines(moved)).containsExactly("director: Updated: Review Panel, 19 January at 11am");
     assertThat(moved.get(0).opening().toString()).contains("Monday 19 January 2026 at 11am");

@@ -196,7 +196,7 @@ class NoticeQueriesTest {
             .mail()
             .execute(
                 told.panel().user("manager"),
-                new MailCommand.SendAgain(mail),
+                new MailCommand.RetryEmail(mail),
                 CommandOptions.now()));
     assertEquals(List.of("nurse" + line), lines(told.deliver(minutes(6))));
     // the service stops here and resumes the next day

@@ -155,13 +155,14 @@ class ReturnChangesTest {
             new ReturnChangeCommand.ChangeReturnDueDate(
                 REVIEW, STEP, asked.school(), due, "The panel meets early.")));
     ReturnChangeCommand ask =
-        new ReturnChangeCommand.AskForMoreTime(
+        new ReturnChangeCommand.RequestMoreTime(
             REVIEW, STEP, asked.school(), due.plusDays(2), "The teacher is away.");
     assertThat(
             refusedFields(
                 asked.by(
                     "jo",
-                    new ReturnChangeCommand.AskForMoreTime(REVIEW, STEP, asked.school(), due, ""))))
+                    new ReturnChangeCommand.RequestMoreTime(
+                        REVIEW, STEP, asked.school(), due, ""))))
         .containsExactly("until", ReturnEvent.REASON);
 
     done(asked.by("jo", ask));
@@ -185,7 +186,7 @@ class ReturnChangesTest {
     done(
         asked.by(
             "jo",
-            new ReturnChangeCommand.AskForMoreTime(
+            new ReturnChangeCommand.RequestMoreTime(
                 REVIEW, STEP, asked.school(), due.plusDays(9), "Still away.")));
     assertThat(asked.by("ann", asked.answer(true, ""))).isInstanceOf(Outcome.Refused.class);
     assertThat(asked.pending()).hasSize(1);
@@ -196,7 +197,7 @@ class ReturnChangesTest {
     DirectoryFixture unit = DirectoryFixture.on(db, Northshire.extendedByDirector());
     Asked asked = Asked.in(unit);
     ReturnChangeCommand ask =
-        new ReturnChangeCommand.AskForMoreTime(
+        new ReturnChangeCommand.RequestMoreTime(
             REVIEW,
             STEP,
             asked.school(),

@@ -205,7 +205,7 @@ class ClosureDaysTest {
         at.casework().closures().forecastImpact(at.user("ben"), sequence).orElseThrow();
     assertTrue(impact.opens());
     assertEquals(before, Office.after(between, impact));
-    at.does("ann", new CalendarCommand.OpenDays(sequence, "It is next month."));
+    at.does("ann", new CalendarCommand.ReopenDays(sequence, "It is next month."));
     at.recalculate();
     assertEquals(before, at.rows());
     assertEquals(3, db.get(tx -> tx.partnerships().calendars(db.here())).size());
@@ -224,8 +224,8 @@ class ClosureDaysTest {
     ClosureView asked = at.does("ann", closing(snow, snow));
     assertEquals(State.TO_CLOSE, asked.closures().all().get(0).state());
     assertEquals(0, at.recalculate());
-    CalendarCommand.AnswerDays yes =
-        new CalendarCommand.AnswerDays(
+    CalendarCommand.DecideCalendarChange yes =
+        new CalendarCommand.DecideCalendarChange(
             asked.closures().all().get(0).sequence(), true, Optional.empty());
     assertEquals(
         List.of("You cannot approve your own change."),

@@ -99,7 +99,7 @@ class MigratedCasesTest {
 
   private static long moves(Service service, TenantUser user, String reference) {
     return service.casework().cases().view(user, reference).orElseThrow().history().stream()
-        .filter(entry -> entry.event() instanceof CaseMigrationEvent.GoesByVersion)
+        .filter(entry -> entry.event() instanceof CaseMigrationEvent.CaseMigrated)
         .count();
   }
 
@@ -108,7 +108,7 @@ class MigratedCasesTest {
     return service
         .casework()
         .moves()
-        .begin(user, new CaseMigrationCommand.MoveCases(2, cases), CommandOptions.now());
+        .begin(user, new CaseMigrationCommand.MigrateCases(2, cases), CommandOptions.now());
   }
 
   @Test
@@ -143,7 +143,7 @@ class MigratedCasesTest {
             .execute(
                 user,
                 second,
-                new ReviewCommand.SetAside(Optional.empty(), "Twice."),
+                new ReviewCommand.VoidCase(Optional.empty(), "Twice."),
                 CommandOptions.now()));
     service.finish();
     CaseMigrationView view = service.casework().moves().view(user, 2).orElseThrow();

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 class RefusalLogQueryTest {
   /** An extension, which only the chair of the panel may grant. */
   private static final CaseCommand MORE_TIME =
-      new ProgressCommand.Extend(
+      new ProgressCommand.ExtendDeadline(
           "review-1", "returns", "NS-H-03", LocalDate.of(2026, 2, 10), "Their father’s funeral.");
 
   private static List<StoredEntry> links(TestStore db) {

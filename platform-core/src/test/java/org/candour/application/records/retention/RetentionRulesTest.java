@@ -376,7 +376,7 @@ class RetentionRulesTest {
     first.execute(new PersonCommand.NamePerson(una, "Una Thorn", Optional.of("thorn@example.org")));
     first.execute(new PersonCommand.NamePerson(una, "Una Thorn-Reed", Optional.empty()));
     first.execute(
-        new PersonCommand.SayHowToReach(una, Optional.of("01632 960001"), Optional.empty()));
+        new PersonCommand.SetContactDetails(una, Optional.of("01632 960001"), Optional.empty()));
     first.execute(
         appointment(una, LocalDate.parse(FIRST_DAY), Optional.of(LocalDate.of(2026, 2, 2))));
     return new RetainedRecordId.Person(una);
@@ -528,7 +528,7 @@ class RetentionRulesTest {
                 .meetings()
                 .execute(other, "panel", decided.meeting(), note, CommandOptions.now())));
     CommandOptions why = Commands.because("Twice.");
-    CaseCommand mistake = new ReviewCommand.SetAside(Optional.empty(), "Sent twice.");
+    CaseCommand mistake = new ReviewCommand.VoidCase(Optional.empty(), "Sent twice.");
     done(then.casework().cases().execute(then.user(), otherCase.reference(), mistake, why));
     assertTrue(refusals(then.does(meeting, ERASE)).get(0).contains("1 year after the meeting on"));
 
@@ -576,7 +576,7 @@ class RetentionRulesTest {
             .execute(
                 unit.user(),
                 decided.reference(),
-                new ReviewCommand.SetAside(Optional.empty(), "Sent twice."),
+                new ReviewCommand.VoidCase(Optional.empty(), "Sent twice."),
                 why));
     return decided;
   }

@@ -299,7 +299,7 @@ class ContactServiceTest {
     TenantUser guest = at.user("guest");
     at.casework().access().requestAccess(guest, reference, "A visit.", CommandOptions.now());
     LocalDate until = LondonTime.dayOf(at.now()).plusDays(7);
-    at.changeAccess("manager", reference, new AccessCommand.GiveAccess(guest.person(), until));
+    at.changeAccess("manager", reference, new AccessCommand.GrantAccess(guest.person(), until));
     at.onCase("manager", reference, new ContactCommand.NameFamilyContact(guest.person()));
     assertThat(at.casework().lists().work(guest, true, 1).toString())
         .as("a lead who is also in the case for another reason")

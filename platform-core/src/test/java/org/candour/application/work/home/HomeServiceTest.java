@@ -213,7 +213,7 @@ class HomeServiceTest {
             .execute(
                 director,
                 decided.reference(),
-                new AccessCommand.Declare(director.person(), Set.of("no-conflict")),
+                new AccessCommand.MakeDeclarations(director.person(), Set.of("no-conflict")),
                 CommandOptions.now()));
 
     assertThat(outcomes(declaring, director)).containsExactly("review");

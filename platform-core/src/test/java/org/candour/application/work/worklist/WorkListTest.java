@@ -348,7 +348,7 @@ class WorkListTest {
                 user,
                 "panel",
                 id,
-                new AttendanceCommand.AttendOtherwise(asMember),
+                new AttendanceCommand.ChangeAttendance(asMember),
                 CommandOptions.now());
     assertInstanceOf(Outcome.Refused.class, refused);
     assertEquals(
@@ -361,7 +361,7 @@ class WorkListTest {
                     user,
                     "panel",
                     id,
-                    new AttendanceCommand.AttendOtherwise(online),
+                    new AttendanceCommand.ChangeAttendance(online),
                     CommandOptions.now()));
     assertEquals(
         List.of(MeetingMode.REMOTE), after.status().present().stream().map(a -> a.mode()).toList());

@@ -76,12 +76,12 @@ record AccessForm(String action, FormData formData) {
     PersonId person = person().orElseThrow();
     String reason = REASON.find(formData).orElse("");
     return switch (action) {
-      case "give" -> new AccessCommand.GiveAccess(person, lastDay().get(formData));
+      case "give" -> new AccessCommand.GrantAccess(person, lastDay().get(formData));
       case "refuse" -> new AccessCommand.RefuseAccess(person, reason);
-      case "end" -> new AccessCommand.EndAccess(person, reason);
-      case CONTACT -> new AccessCommand.TakePart(person, formData.text("agency"), true);
-      case ANSWERS -> new AccessCommand.TakePart(person, formData.text("agency"), false);
-      case NO_LONGER -> new AccessCommand.EndPart(person, formData.text("agency"));
+      case "end" -> new AccessCommand.RevokeAccess(person, reason);
+      case CONTACT -> new AccessCommand.AddRepresentative(person, formData.text("agency"), true);
+      case ANSWERS -> new AccessCommand.AddRepresentative(person, formData.text("agency"), false);
+      case NO_LONGER -> new AccessCommand.RemoveRepresentative(person, formData.text("agency"));
       case "conflict" -> new AccessCommand.DeclareConflict(person, reason);
       default -> new AccessCommand.EndConflict(person, reason);
     };
@@ -89,6 +89,6 @@ record AccessForm(String action, FormData formData) {
 
   /** Builds the command of one member of a body that answers requests jointly. */
   AccessCommand agreement() {
-    return AccessCommand.AgreeOnAccess.asMemberAgreement(command());
+    return AccessCommand.ApproveAccessDecision.asMemberAgreement(command());
   }
 }

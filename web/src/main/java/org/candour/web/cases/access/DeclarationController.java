@@ -62,7 +62,7 @@ public class DeclarationController extends AbstractPageController {
                     accessService.execute(
                         user(),
                         reference,
-                        new AccessCommand.Declare(declarer, Set.copyOf(data.all(FIELD))),
+                        new AccessCommand.MakeDeclarations(declarer, Set.copyOf(data.all(FIELD))),
                         options),
                 returnUrl(view),
                 FlashMessage.DECLARED);

@@ -125,13 +125,13 @@ public class SetAsideController extends AbstractPageController {
   static ReviewCommand command(FormData data) {
     if (isOneReview(data)) {
       String[] reviews = data.text("cause").split(":", 2);
-      return new ReviewCommand.SetAsideReview(
+      return new ReviewCommand.EndReviewEarly(
           reviews[0], Optional.of(reviews[1]).filter(id -> !id.isEmpty()), REVIEW_REASON.get(data));
     }
     if (isPassedOn(data)) {
       return new ReviewCommand.PassOn(AREA.get(data), THEIR_REFERENCE.find(data), AGREED.get(data));
     }
-    return new ReviewCommand.SetAside(INSTEAD.find(data), REASON.get(data));
+    return new ReviewCommand.VoidCase(INSTEAD.find(data), REASON.get(data));
   }
 
   static FormFlow flow(CaseView view) {

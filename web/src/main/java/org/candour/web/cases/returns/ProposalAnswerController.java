@@ -86,7 +86,7 @@ public class ProposalAnswerController extends AbstractReturnController {
                     .filter(entry -> entry.sequence() == place)
                     .filter(
                         entry ->
-                            entry.event() instanceof ReturnEvent.MoreTimeAsked
+                            entry.event() instanceof ReturnEvent.MoreTimeRequested
                                 || entry.event() instanceof ReturnEvent.ColleagueProposed)
                     .map(entry -> new ReturnProposal(of, entry, Optional.empty()))
                     .findFirst())

@@ -128,7 +128,7 @@ public class ReturnController extends AbstractTaskController {
       case "take-back" ->
           execute(
               form,
-              new ReturnCommand.TakeBackReturn(review, step, agency),
+              new ReturnCommand.WithdrawReturn(review, step, agency),
               FlashMessage.RETURN_TAKEN_BACK);
       case "send", ReturnForm.SEND_INCOMPLETE -> ifAnswersValid(form, () -> send(form));
       case "chronology" ->

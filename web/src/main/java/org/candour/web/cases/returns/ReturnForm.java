@@ -198,7 +198,7 @@ record ReturnForm(ReturnView view, FormData formData) {
   /** Builds the command that requests a manager's approval, for use once the changes are saved. */
   ReturnCommand requestApproval() {
     ReturnLocator at = view.locator();
-    return new ReturnCommand.AskForWord(
+    return new ReturnCommand.RequestManagerApproval(
         at.review(), at.step(), at.agency(), MANAGER.get(formData), option(), view.seen());
   }
 

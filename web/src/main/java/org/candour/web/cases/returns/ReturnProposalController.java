@@ -82,7 +82,7 @@ public class ReturnProposalController extends AbstractReturnController {
   private ReturnChangeCommand command(FormData data) {
     String reason = REASON.find(data).orElse("");
     return isForMoreTime()
-        ? new ReturnChangeCommand.AskForMoreTime(review, step, agency, UNTIL.get(data), reason)
+        ? new ReturnChangeCommand.RequestMoreTime(review, step, agency, UNTIL.get(data), reason)
         : new ReturnChangeCommand.ProposeColleague(
             review,
             step,

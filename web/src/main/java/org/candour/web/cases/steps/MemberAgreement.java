@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.DecisionEvent.Agreed;
+import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.tenancy.PersonNames;
@@ -35,16 +35,16 @@ record MemberAgreement(CaseView view, StepForm.Target target, Act act, StepStatu
     return owners.stream().allMatch(Owner.OfBody.class::isInstance) ? owners : List.of();
   }
 
-  DecisionCommand.Agree agree(
+  DecisionCommand.AgreeAsMember agree(
       String to, Optional<LocalDate> until, Optional<String> reason, Map<String, Value> answers) {
-    Agreed.Act agreedAct =
+    MemberAgreed.Act agreedAct =
         switch (act) {
-          case DECIDE -> Agreed.Act.DECIDE;
-          case ENDORSE -> Agreed.Act.ENDORSE;
-          case EXTEND -> Agreed.Act.EXTEND;
-          default -> Agreed.Act.SETTLE;
+          case DECIDE -> MemberAgreed.Act.DECIDE;
+          case ENDORSE -> MemberAgreed.Act.ENDORSE;
+          case EXTEND -> MemberAgreed.Act.EXTEND;
+          default -> MemberAgreed.Act.SETTLE;
         };
-    return new DecisionCommand.Agree(
+    return new DecisionCommand.AgreeAsMember(
         target.review(), target.step(), agreedAct, to, until, reason, answers);
   }
 
@@ -66,7 +66,7 @@ record MemberAgreement(CaseView view, StepForm.Target target, Act act, StepStatu
         .filter(entry -> entry.sequence() > since)
         .filter(
             entry ->
-                entry.event() instanceof Agreed agreed
+                entry.event() instanceof MemberAgreed agreed
                     && agreed.review().equals(target.review())
                     && agreed.step().equals(target.step()))
         .forEach(

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CorrectionCommand;
-import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
+import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered.Answer;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
@@ -61,7 +61,7 @@ public class RecordConfirmationController extends AbstractTaskController {
   }
 
   private CaseCommand command(FormData data) {
-    return new CorrectionCommand.AnswerRecord(sequence, ANSWER.get(data), TEXT.find(data));
+    return new CorrectionCommand.AnswerMeetingRecord(sequence, ANSWER.get(data), TEXT.find(data));
   }
 
   private FormFlow flow(CaseView view) {

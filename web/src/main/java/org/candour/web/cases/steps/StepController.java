@@ -444,7 +444,9 @@ public class StepController extends AbstractTaskController {
             .anyMatch(flag -> flag.kind() == EntryFlag.Kind.BREACH);
     List<JournalEntry> added =
         after.history().stream().filter(entry -> entry.sequence() > known).toList();
-    if (!breach && added.size() == 1 && added.get(0).event() instanceof DecisionEvent.Agreed) {
+    if (!breach
+        && added.size() == 1
+        && added.get(0).event() instanceof DecisionEvent.MemberAgreed) {
       return FlashMessage.RESPONSE_RECORDED;
     }
     return breach ? FlashMessage.NOT_COUNTED : FlashMessage.RECORDED;

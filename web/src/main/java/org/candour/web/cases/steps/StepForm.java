@@ -495,8 +495,9 @@ final class StepForm {
       case DECIDE -> new DecisionCommand.Decide(review, step, option, answers);
       case ENDORSE -> new DecisionCommand.Endorse(review, step, option, answers);
       case EXTEND ->
-          new ProgressCommand.Extend(review, step, option, date().day(), formData.text("reason"));
-      case PLAN_DAY -> new ProgressCommand.PlanDay(review, step, date());
+          new ProgressCommand.ExtendDeadline(
+              review, step, option, date().day(), formData.text("reason"));
+      case PLAN_DAY -> new ProgressCommand.PlanStepDate(review, step, date());
       case RAISE_DISAGREEMENT ->
           new DecisionCommand.RaiseDisagreement(review, step, formData.text("reason"));
       case ESCALATE_DISAGREEMENT ->

@@ -99,7 +99,8 @@ public class StandingDutyController extends AbstractPageController {
         .submit(
             data,
             options ->
-                dutyService.withdraw(user(), new DutyCommand.TakeBackDuty(duty, sequence), options),
+                dutyService.withdraw(
+                    user(), new DutyCommand.WithdrawDutyCompletion(duty, sequence), options),
             view -> PageResponses.redirectTo(DutyPanel.url(caller, duty), FlashMessage.TAKEN_BACK));
   }
 

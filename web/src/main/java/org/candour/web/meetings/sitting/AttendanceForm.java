@@ -164,7 +164,7 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
         new AttendanceCommand.Arrive(person, capacity, mode, Optional.empty());
     return Optional.of(
         new Change(
-            present.isPresent() ? new AttendanceCommand.AttendOtherwise(arrival) : arrival,
+            present.isPresent() ? new AttendanceCommand.ChangeAttendance(arrival) : arrival,
             options(person, false),
             field));
   }

@@ -57,7 +57,7 @@ record AttendanceSaver(
 
   private List<FieldError> declare(MeetingView view, PersonId person) {
     AccessCommand command =
-        new AccessCommand.Declare(
+        new AccessCommand.MakeDeclarations(
             person, Set.copyOf(view.caller().framework().access().declarations().keySet()));
     return view.undeclaredCases(person).stream()
         .flatMap(

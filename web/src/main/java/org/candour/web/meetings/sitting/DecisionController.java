@@ -81,7 +81,7 @@ public class DecisionController extends AbstractMeetingController {
           aboutPerson(
               screen, data, WITHDRAWING, AgendaCommand.DeclareInterest::new, FlashMessage.INTEREST);
       case "invite" ->
-          aboutPerson(screen, data, GUEST, AgendaCommand.Invite::new, FlashMessage.INVITED);
+          aboutPerson(screen, data, GUEST, AgendaCommand.InviteToItem::new, FlashMessage.INVITED);
       case NEXT_CASE -> conclude(screen, data);
       default ->
           nextTask.after(

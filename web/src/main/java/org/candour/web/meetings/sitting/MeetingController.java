@@ -123,7 +123,8 @@ public class MeetingController extends AbstractMeetingController {
     return flow.submit(
         data,
         options ->
-            execute(new ScheduleCommand.MoveMeeting(MeetingControls.STARTS.get(data)), options),
+            execute(
+                new ScheduleCommand.RescheduleMeeting(MeetingControls.STARTS.get(data)), options),
         view -> redirect(view, FlashMessage.RESCHEDULED));
   }
 
@@ -143,8 +144,7 @@ public class MeetingController extends AbstractMeetingController {
             data,
             options ->
                 execute(
-                    new ScheduleCommand.CallOffMeeting(MeetingChangeForm.REASON.get(data)),
-                    options),
+                    new ScheduleCommand.CancelMeeting(MeetingChangeForm.REASON.get(data)), options),
             view -> redirect(view, FlashMessage.CANCELLED));
   }
 

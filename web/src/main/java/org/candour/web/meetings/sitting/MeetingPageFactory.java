@@ -15,7 +15,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
+import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
@@ -172,7 +172,7 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
   private String cancellationReason() {
     return view().history().stream()
         .map(JournalEntry::event)
-        .filter(MeetingCalledOff.class::isInstance)
+        .filter(MeetingCancelled.class::isInstance)
         .map(MeetingPageFactory::reason)
         .findFirst()
         .orElse("");

@@ -7,7 +7,7 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
-import org.candour.domain.journal.MeetingEvent.MeetingAnswered;
+import org.candour.domain.journal.MeetingEvent.MeetingInvitationAnswered;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.Invitees.Invitee;
 
@@ -53,7 +53,7 @@ record Roll(MeetingScreen screen) {
       return true;
     }
     return invitee(person)
-        .map(invitee -> invitee.reply().flatMap(MeetingAnswered::deputy).isEmpty())
+        .map(invitee -> invitee.reply().flatMap(MeetingInvitationAnswered::deputy).isEmpty())
         .orElse(defaultClass(candidate) == AttendanceClass.MEMBER);
   }
 
@@ -64,7 +64,11 @@ record Roll(MeetingScreen screen) {
   Optional<PersonId> deputisesFor(PersonId person) {
     return view().expected().stream()
         .filter(
-            invitee -> invitee.reply().flatMap(MeetingAnswered::deputy).equals(Optional.of(person)))
+            invitee ->
+                invitee
+                    .reply()
+                    .flatMap(MeetingInvitationAnswered::deputy)
+                    .equals(Optional.of(person)))
         .map(Invitee::person)
         .findFirst();
   }

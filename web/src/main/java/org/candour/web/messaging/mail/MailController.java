@@ -56,8 +56,8 @@ public class MailController extends AbstractPageController {
 
   static MailCommand command(FormData data) {
     return isResend(data)
-        ? new MailCommand.SendAgain(data.text("mail"))
-        : new MailCommand.ChooseMail(DAILY.get(data));
+        ? new MailCommand.RetryEmail(data.text("mail"))
+        : new MailCommand.SetEmailPreference(DAILY.get(data));
   }
 
   private FlashMessage confirmation(Caller caller, FormData data) {

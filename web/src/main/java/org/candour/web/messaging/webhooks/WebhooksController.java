@@ -52,15 +52,15 @@ public class WebhooksController extends AbstractPageController {
 
   static WebhookCommand command(FormData data) {
     if (!data.text("renew").isEmpty()) {
-      return new WebhookCommand.RenewCallbackSecret(data.text("renew"));
+      return new WebhookCommand.RotateWebhookSecret(data.text("renew"));
     }
     if (!data.text("end").isEmpty()) {
-      return new WebhookCommand.TellProgramNoMore(data.text("end"));
+      return new WebhookCommand.DisableWebhook(data.text("end"));
     }
     if (!data.text("change").isEmpty()) {
-      return new WebhookCommand.TellProgramAgain(data.text("change"));
+      return new WebhookCommand.RetryWebhookMessage(data.text("change"));
     }
-    return new WebhookCommand.TellProgram(
+    return new WebhookCommand.RegisterWebhook(
         ADDRESS.find(data).orElse(""), new HashSet<>(kinds(data)));
   }
 
@@ -75,7 +75,7 @@ public class WebhooksController extends AbstractPageController {
     }
     return PageResponses.redirectTo(
         WebhooksPage.address(caller),
-        command instanceof WebhookCommand.TellProgramAgain
+        command instanceof WebhookCommand.RetryWebhookMessage
             ? FlashMessage.TOLD_AGAIN
             : FlashMessage.RECORDED);
   }

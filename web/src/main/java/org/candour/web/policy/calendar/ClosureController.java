@@ -63,10 +63,10 @@ public class ClosureController extends AbstractPageController {
   private static CalendarCommand command(Closure closure, FormData data) {
     Optional<String> reason = REASON.find(data);
     if (closure.asked().isPresent()) {
-      return new CalendarCommand.AnswerDays(
+      return new CalendarCommand.DecideCalendarChange(
           closure.asked().get().sequence(), APPROVES.get(data), reason);
     }
-    return new CalendarCommand.OpenDays(closure.sequence(), reason.orElse(""));
+    return new CalendarCommand.ReopenDays(closure.sequence(), reason.orElse(""));
   }
 
   private FormFlow flow(Caller caller) {

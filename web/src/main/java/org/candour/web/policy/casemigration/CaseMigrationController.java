@@ -77,8 +77,8 @@ public class CaseMigrationController extends AbstractPageController {
   }
 
   private Response migrate(Caller caller, FormData data) {
-    CaseMigrationCommand.MoveCases command =
-        new CaseMigrationCommand.MoveCases(version, CASES.find(data).orElse(List.of()));
+    CaseMigrationCommand.MigrateCases command =
+        new CaseMigrationCommand.MigrateCases(version, CASES.find(data).orElse(List.of()));
     return flow(caller, 1)
         .submit(
             data,

@@ -68,8 +68,7 @@ public class DraftController extends AbstractPageController {
   private Outcome<DraftView> execute(
       Caller caller, PolicyDraftCommand command, CommandOptions options) {
     Outcome<DraftView> outcome = draftService.execute(user(), command, options);
-    if (command instanceof PolicyDraftCommand.ThrowAwayDrafts
-        && outcome instanceof Outcome.NotFound) {
+    if (command instanceof PolicyDraftCommand.DeleteDrafts && outcome instanceof Outcome.NotFound) {
       // Already discarded, by another user or by a double submission.
       throw PageResponses.redirection(PolicyUrls.aside(caller));
     }
@@ -116,15 +115,15 @@ public class DraftController extends AbstractPageController {
       case "begin-update" ->
           new PolicyDraftCommand.BeginWithBundledVersion(
               number(formData.text("bundled")).orElse(0));
-      case "aside" -> new PolicyDraftCommand.SetDraftAside(draft);
+      case "aside" -> new PolicyDraftCommand.ShelveDraft(draft);
       case "throw-away" ->
-          new PolicyDraftCommand.ThrowAwayDrafts(
+          new PolicyDraftCommand.DeleteDrafts(
               formData.all("draft").stream()
                   .distinct()
                   .collect(
                       Collectors.toMap(
                           id -> id, id -> number(formData.text("seen-" + id)).orElse(0))));
-      case "take-up" -> new PolicyDraftCommand.TakeUpDraft(draft);
+      case "take-up" -> new PolicyDraftCommand.ResumeDraft(draft);
       case "update" -> update(draft, formData);
       default -> throw new NotFoundException();
     };

@@ -116,7 +116,7 @@ public class SubmitDraftController extends AbstractPageController {
       }
     }
     PolicyVersionCommand command =
-        new PolicyVersionCommand.SendDraft(
+        new PolicyVersionCommand.SubmitDraft(
             open.draft().draft().id(), revision, FROM.get(data), SUMMARY.get(data));
     return flow(open)
         .submit(

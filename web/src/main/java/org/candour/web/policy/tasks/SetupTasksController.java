@@ -72,7 +72,7 @@ public class SetupTasksController extends AbstractPageController {
           formData,
           options ->
               versionService.execute(
-                  user(), new PolicyVersionCommand.ConfirmReading(rule), options),
+                  user(), new PolicyVersionCommand.ConfirmInterpretation(rule), options),
           url(),
           FlashMessage.READING_CONFIRMED);
     }

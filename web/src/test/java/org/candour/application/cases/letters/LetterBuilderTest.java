@@ -23,7 +23,7 @@ class LetterBuilderTest {
     CaseView view =
         CasePageFixture.rapidReview()
             .with(
-                new ReviewEvent.CaseSetAside(
+                new ReviewEvent.CaseVoided(
                     Optional.empty(), Map.of("reason", new Value.Text("Sent twice."))))
             .view();
 

@@ -15,7 +15,7 @@ import org.candour.application.cases.access.AccessView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.home.BusinessUnitContact;
-import org.candour.domain.journal.AccessEvent.AnswerAgreed;
+import org.candour.domain.journal.AccessEvent.AccessDecisionApproved;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -123,8 +123,8 @@ class AccessPagesTest {
     AccessForm refuses = new AccessForm("refuse", formData("person", "p-2", "reason", "No need."));
     assertTrue(refuses.isAnswer());
     assertEquals(
-        new AccessCommand.AgreeOnAccess(
-            bob, AnswerAgreed.Reply.REFUSE, Optional.empty(), "No need."),
+        new AccessCommand.ApproveAccessDecision(
+            bob, AccessDecisionApproved.Reply.REFUSE, Optional.empty(), "No need."),
         refuses.agreement());
     AccessForm conflict = new AccessForm("conflict", formData("person", "p-2"));
     assertFalse(conflict.isAnswer());
@@ -141,7 +141,7 @@ class AccessPagesTest {
         new AccessForm("conflict-ended", formData("person", "p-2")).command());
     FormData given = formData("person", "p-2").with("until-p-2", LocalDate.of(2026, 4, 9));
     assertEquals(
-        new AccessCommand.GiveAccess(bob, LocalDate.of(2026, 4, 9)),
+        new AccessCommand.GrantAccess(bob, LocalDate.of(2026, 4, 9)),
         new AccessForm("give", given).command());
   }
 
@@ -193,10 +193,10 @@ class AccessPagesTest {
   void read_who_answers_for_an_agency() {
     PersonId di = new PersonId("p-4");
     assertEquals(
-        new AccessCommand.TakePart(di, "police", true),
+        new AccessCommand.AddRepresentative(di, "police", true),
         new AccessForm("contact", formData("person", "p-4", "agency", "police")).command());
     assertEquals(
-        new AccessCommand.EndPart(di, "police"),
+        new AccessCommand.RemoveRepresentative(di, "police"),
         new AccessForm("no-longer", formData("person", "p-4", "agency", "police")).command());
     assertThat(submitted("answers", formData("agency", "police")))
         .containsOnlyOnce("govuk-error-message")

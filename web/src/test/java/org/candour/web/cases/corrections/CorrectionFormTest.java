@@ -89,7 +89,7 @@ class CorrectionFormTest {
   void offers_only_to_withdraw_a_request_for_more_time_as_the_engine_allows() {
     CaseView view = CasePageFixture.any().view();
     JournalEvent asked =
-        new ReturnEvent.MoreTimeAsked(
+        new ReturnEvent.MoreTimeRequested(
             "review-1",
             "returns",
             "police",

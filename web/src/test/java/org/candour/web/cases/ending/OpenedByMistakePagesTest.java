@@ -33,7 +33,7 @@ class OpenedByMistakePagesTest {
     String check = submitted(flow, data);
     assertTrue(check.contains("Sent &lt;twice&gt;"), check);
     assertEquals(
-        new ReviewCommand.SetAside(Optional.of("T-2"), "Sent <twice>"),
+        new ReviewCommand.VoidCase(Optional.of("T-2"), "Sent <twice>"),
         SetAsideController.command(data));
   }
 

@@ -35,7 +35,7 @@ class ProposalAnswerPageTest {
     AgencyReturn owed = AgencyReturn.in(view.assessment()).get(0);
     JournalEntry entry = view.history().get(0);
     ReturnEvent asked =
-        new ReturnEvent.MoreTimeAsked(
+        new ReturnEvent.MoreTimeRequested(
             owed.review().review(), owed.duty().id(), owed.agency(), day, Map.of());
     ReturnProposal proposal =
         new ReturnProposal(

@@ -85,10 +85,10 @@ class MemberResponseFormTest {
         .contains("Each member responds here");
     assertThat(form.command())
         .isEqualTo(
-            new DecisionCommand.Agree(
+            new DecisionCommand.AgreeAsMember(
                 "review-1",
                 "screen",
-                DecisionEvent.Agreed.Act.DECIDE,
+                DecisionEvent.MemberAgreed.Act.DECIDE,
                 "ask",
                 Optional.empty(),
                 Optional.empty(),

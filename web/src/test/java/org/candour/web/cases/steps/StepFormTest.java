@@ -163,7 +163,7 @@ class StepFormTest {
       StepForm form = StepForm.of(view, target(plan), validDay).orElseThrow();
       assertEquals(List.of(), errors(validDay));
       assertEquals(
-          new ProgressCommand.PlanDay(
+          new ProgressCommand.PlanStepDate(
               "review-1", plan.step(), new OnDate(LocalDate.of(2026, 4, 14))),
           form.command());
     }

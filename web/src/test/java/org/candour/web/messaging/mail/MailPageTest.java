@@ -80,9 +80,9 @@ class MailPageTest {
 
   @Test
   void accepts_only_the_actions_it_offers() {
-    assertEquals(Optional.of(new MailCommand.ChooseMail(true)), sent("how", "daily"));
-    assertEquals(Optional.of(new MailCommand.ChooseMail(false)), sent("how", "each"));
+    assertEquals(Optional.of(new MailCommand.SetEmailPreference(true)), sent("how", "daily"));
+    assertEquals(Optional.of(new MailCommand.SetEmailPreference(false)), sent("how", "each"));
     assertEquals(Optional.empty(), sent("how", "never"));
-    assertEquals(Optional.of(new MailCommand.SendAgain("m")), sent("mail", "m"));
+    assertEquals(Optional.of(new MailCommand.RetryEmail("m")), sent("mail", "m"));
   }
 }

@@ -89,11 +89,11 @@ class WebhooksPageTest {
 
   @Test
   void accepts_the_actions_it_offers() {
-    assertEquals(new WebhookCommand.RenewCallbackSecret("c1"), sent("renew", "c1"));
-    assertEquals(new WebhookCommand.TellProgramNoMore("c1"), sent("end", "c1"));
-    assertEquals(new WebhookCommand.TellProgramAgain("m1"), sent("change", "m1"));
+    assertEquals(new WebhookCommand.RotateWebhookSecret("c1"), sent("renew", "c1"));
+    assertEquals(new WebhookCommand.DisableWebhook("c1"), sent("end", "c1"));
+    assertEquals(new WebhookCommand.RetryWebhookMessage("m1"), sent("change", "m1"));
     assertEquals(
-        new WebhookCommand.TellProgram("https://a.example", Set.of()),
+        new WebhookCommand.RegisterWebhook("https://a.example", Set.of()),
         sent("address", "https://a.example"));
   }
 }

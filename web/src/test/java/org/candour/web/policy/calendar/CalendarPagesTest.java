@@ -16,7 +16,7 @@ import org.candour.application.policy.calendar.ClosureView;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CalendarEvent.DaysClosed;
-import org.candour.domain.journal.CalendarEvent.DaysOpened;
+import org.candour.domain.journal.CalendarEvent.DaysReopened;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
@@ -55,7 +55,7 @@ class CalendarPagesTest {
     add(journal, closed(-40), true);
     add(journal, closed(-1), false);
     add(journal, closed(8), true);
-    add(journal, new DaysOpened(4, true, Map.of("reason", new Value.Text("x"))), false);
+    add(journal, new DaysReopened(4, true, Map.of("reason", new Value.Text("x"))), false);
     return journal;
   }
 

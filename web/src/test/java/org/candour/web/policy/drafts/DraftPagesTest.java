@@ -40,7 +40,7 @@ import org.candour.config.review.Departure;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.WordingMismatch;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.PolicyEvent.PolicySent;
+import org.candour.domain.journal.PolicyEvent.PolicySubmitted;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.ProposedVersion;
@@ -112,7 +112,7 @@ class DraftPagesTest {
   }
 
   private static VersionView version(Status status, boolean approves) {
-    PolicySent sent = new PolicySent(3, LocalDate.of(2026, 2, 1), "00ff", Set.of(ANN));
+    PolicySubmitted sent = new PolicySubmitted(3, LocalDate.of(2026, 2, 1), "00ff", Set.of(ANN));
     List<JournalEntry> journal = new ArrayList<>();
     PageEvents.append(journal, ANN, 2, sent, true);
     JournalEntry entry = journal.get(0);

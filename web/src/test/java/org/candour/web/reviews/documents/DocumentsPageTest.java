@@ -74,7 +74,7 @@ class DocumentsPageTest {
         CasePageFixture.withStep("kent", "local-returns")
             .replacedBy("rapid-review")
             .with(
-                new ReviewEvent.ReviewSetAside(
+                new ReviewEvent.ReviewEndedEarly(
                     "review-2", Optional.empty(), Map.of("reason", new Value.Text("Wrong case."))))
             .view();
 
