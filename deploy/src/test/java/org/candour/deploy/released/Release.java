@@ -22,7 +22,8 @@ public enum Release {
   DECEMBER_26("2026-12-26", "2026-12-25", 42),
   DECEMBER_29("2026-12-29", "2026-12-26", 72),
   DECEMBER_31("2026-12-31", "2026-12-30", 89),
-  JANUARY_1("2027-01-01", "2026-12-31", 104);
+  JANUARY_1("2027-01-01", "2026-12-31", 104),
+  JANUARY_4("2027-01-04", "2027-01-02", 110);
 
   public static final Release VERSION_1_0 = DECEMBER_31;
 
