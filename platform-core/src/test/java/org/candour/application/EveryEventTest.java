@@ -23,6 +23,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.CaseScenario;
 import org.candour.engine.Engine;
 import org.candour.engine.Northshire;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.cases.Correctability;
@@ -118,7 +119,10 @@ class EveryEventTest {
 
   private static String titleInPartnership(JournalEntry entry) {
     return new PartnershipEntryFormatter(
-            Northshire.FIRST, Engine.roster(List.of(), ASSESSMENT.about()), Map.of(), List.of())
+            Northshire.FIRST,
+            PeopleEngine.roster(List.of(), ASSESSMENT.about()),
+            Map.of(),
+            List.of())
         .of(entry)
         .title();
   }

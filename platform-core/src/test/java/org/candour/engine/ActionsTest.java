@@ -258,7 +258,8 @@ class ActionsTest {
             agreed.caseFile().appointments());
     ActionOwners owners = ActionOwners.of(agreed.caseFile(), authority);
     assertFalse(
-        Engine.checkAccess(agreed.caseFile(), agreed.assessment(), PeopleFixtures.CLERK).open());
+        AccessEngine.checkAccess(agreed.caseFile(), agreed.assessment(), PeopleFixtures.CLERK)
+            .open());
     assertTrue(owners.includes(PeopleFixtures.CLERK, action(agreed)));
     assertFalse(owners.includes(PeopleFixtures.OFFICER, action(agreed)));
     assertFalse(owners.includes(PeopleFixtures.SCRUTINEER, action(agreed)));

@@ -52,7 +52,9 @@ class AgencyRepresentativeAccessTest {
   }
 
   private static List<String> accessReasons(CaseScenario story, PersonId person) {
-    return Engine.checkAccess(story.caseFile(), story.assessment(), person).accessReasons().stream()
+    return AccessEngine.checkAccess(story.caseFile(), story.assessment(), person)
+        .accessReasons()
+        .stream()
         .map(AccessDecision.AccessReason::message)
         .toList();
   }

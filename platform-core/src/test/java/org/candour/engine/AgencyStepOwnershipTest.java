@@ -103,7 +103,9 @@ class AgencyStepOwnershipTest {
   private static List<String> hiddenFrom(PersonId person, String post) {
     CaseScenario story =
         asked(withBlindOpinion(post)).by(DIRECTOR).does(CaseScenario.returns("council"));
-    return Engine.visibleTo(story.caseFile(), story.assessment(), person).hiddenSteps().stream()
+    return AccessEngine.visibleTo(story.caseFile(), story.assessment(), person)
+        .hiddenSteps()
+        .stream()
         .map(HiddenStep::step)
         .map(Step::id)
         .toList();

@@ -105,7 +105,7 @@ class AssessmentValidityTest {
     assertThat(List.of(now, end, end.plus(Duration.ofDays(1))))
         .map(
             at ->
-                Engine.accessProfile(plain.frameworks(), ending, PeopleFixtures.MANAGER, at)
+                AccessEngine.accessProfile(plain.frameworks(), ending, PeopleFixtures.MANAGER, at)
                     .everyCase()
                     .isPresent())
         .containsExactly(true, false, false);

@@ -60,7 +60,7 @@ class BodyAnswersRequestsTest {
     two.by(PeopleFixtures.INSPECTOR).isRefused(GIVEN);
     CaseScenario all =
         two.by(PeopleFixtures.NURSE).does(AGREED).by(PeopleFixtures.NURSE).does(GIVEN);
-    assertEquals(UNTIL, Engine.access(all.caseFile()).given().get(PeopleFixtures.CLERK));
+    assertEquals(UNTIL, AccessEngine.access(all.caseFile()).given().get(PeopleFixtures.CLERK));
     all.by(PeopleFixtures.DIRECTOR).isRefused(new AccessRevoked(PeopleFixtures.CLERK, Map.of()));
   }
 

@@ -50,12 +50,12 @@ class CaseAccessReasonsTest {
 
   private static AccessDecision accessDecision(CaseScenario story, PersonId person) {
     CaseFile file = story.caseFile();
-    AccessDecision decision = Engine.checkAccess(file, story.assessment(), person);
+    AccessDecision decision = AccessEngine.checkAccess(file, story.assessment(), person);
     AccessProfile profile =
-        Engine.accessProfile(
+        AccessEngine.accessProfile(
             file.frameworks(), file.appointments(), person, story.assessment().about());
     assertEquals(
-        decision, Engine.checkAccess(file, story.assessment(), profile), "from the profile");
+        decision, AccessEngine.checkAccess(file, story.assessment(), profile), "from the profile");
     return decision;
   }
 
@@ -97,19 +97,20 @@ class CaseAccessReasonsTest {
       var other = new Appointment(both, "fire", new HoldsPost("other"), since, Optional.empty());
       CaseScenario holdsBoth = REFERRED.appointing(manager, other);
       assertTrue(hasAccess(holdsBoth, both));
-      assertTrue(Engine.decidesAccessRequests(holdsBoth.caseFile(), holdsBoth.assessment(), both));
+      assertTrue(
+          AccessEngine.decidesAccessRequests(holdsBoth.caseFile(), holdsBoth.assessment(), both));
       assertTrue(everyCase(holdsBoth, both));
       CaseScenario left =
           REFERRED.appointing(
               manager.withEnd(Optional.of(LondonTime.dayOf(now)), Optional.of(now)), other);
       assertFalse(hasAccess(left, both), () -> accessReasons(left, both).toString());
-      assertFalse(Engine.decidesAccessRequests(left.caseFile(), left.assessment(), both));
+      assertFalse(AccessEngine.decidesAccessRequests(left.caseFile(), left.assessment(), both));
       assertFalse(everyCase(left, both), "nor in lists");
     }
 
     private static boolean everyCase(CaseScenario story, PersonId person) {
       CaseFile caseFile = story.caseFile();
-      return Engine.accessProfile(
+      return AccessEngine.accessProfile(
               caseFile.frameworks(), caseFile.appointments(), person, story.now().start())
           .everyCase()
           .isPresent();
@@ -253,7 +254,7 @@ class CaseAccessReasonsTest {
       assertFalse(hasAccess(asked, PeopleFixtures.CLERK));
       assertEquals(
           Optional.of("A sibling."),
-          Engine.access(asked.caseFile()).waiting().get(PeopleFixtures.CLERK).reason());
+          AccessEngine.access(asked.caseFile()).waiting().get(PeopleFixtures.CLERK).reason());
       assertEquals(
           List.of("Access granted until 9 March 2026"), accessReasons(given, PeopleFixtures.CLERK));
     }
@@ -277,7 +278,7 @@ class CaseAccessReasonsTest {
               .by(PeopleFixtures.MANAGER)
               .does(new AccessRefused(PeopleFixtures.CLERK, because("No need.")));
       assertFalse(hasAccess(refused, PeopleFixtures.CLERK));
-      assertTrue(Engine.access(refused.caseFile()).waiting().isEmpty());
+      assertTrue(AccessEngine.access(refused.caseFile()).waiting().isEmpty());
     }
 
     @Test
@@ -371,7 +372,7 @@ class CaseAccessReasonsTest {
     @Test
     void and_the_lists_reflect_that() {
       Parties parties =
-          Engine.parties(
+          AccessEngine.parties(
               excluded(PeopleFixtures.OFFICER).caseFile(),
               excluded(PeopleFixtures.OFFICER).assessment());
       assertEquals(Set.of(PeopleFixtures.OFFICER), parties.excluded());

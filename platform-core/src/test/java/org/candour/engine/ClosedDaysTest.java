@@ -46,7 +46,7 @@ class ClosedDaysTest {
   }
 
   private static Closure last(PeopleJournalScenario peopleJournalScenario) {
-    List<Closure> all = Engine.closures(peopleJournalScenario.peopleFile().journal()).all();
+    List<Closure> all = ScheduleEngine.closures(peopleJournalScenario.peopleFile().journal()).all();
     return all.get(all.size() - 1);
   }
 

@@ -37,6 +37,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.cases.ScrutinyValidator;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.junit.jupiter.api.DisplayName;
@@ -198,8 +199,8 @@ class CorrectionTest {
     @Test
     void is_for_the_scrutineer_who_made_it() {
       CaseScenario withdrawn = noted.by(PeopleFixtures.SCRUTINEER).does(withdraws(note));
-      assertEquals(0, Engine.countScrutinyNotes(withdrawn.caseFile()));
-      assertEquals(1, Engine.countScrutinyNotes(noted.caseFile()));
+      assertEquals(0, ScrutinyValidator.countNotes(withdrawn.caseFile().journal()));
+      assertEquals(1, ScrutinyValidator.countNotes(noted.caseFile().journal()));
     }
   }
 

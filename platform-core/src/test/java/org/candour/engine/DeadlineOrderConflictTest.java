@@ -68,7 +68,9 @@ class DeadlineOrderConflictTest {
 
   private static List<String> closing(String day, CaseScenario story) {
     WorkingCalendar then = closed(day);
-    return Engine.movedDates(story.caseFile(), then, story.now().instant()).outOfOrder().stream()
+    return ScheduleEngine.movedDates(story.caseFile(), then, story.now().instant())
+        .outOfOrder()
+        .stream()
         .map(DeadlineOrderConflict::message)
         .toList();
   }

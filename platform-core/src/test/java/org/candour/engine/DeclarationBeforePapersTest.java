@@ -65,7 +65,7 @@ class DeclarationBeforePapersTest {
   }
 
   private static VisibleCase seen(CaseScenario story, PersonId by) {
-    return Engine.visibleTo(story.caseFile(), story.assessment(), by);
+    return AccessEngine.visibleTo(story.caseFile(), story.assessment(), by);
   }
 
   @Nested
@@ -209,7 +209,7 @@ class DeclarationBeforePapersTest {
       ReviewStatus review = story.assessment().review("r1").orElseThrow();
       assertEquals(
           List.of(Optional.of("return"), Optional.of("return"), Optional.of("return")),
-          Engine.paperSources(
+          PaperEngine.paperSources(
                   seen(story, PeopleFixtures.NURSE).journal(),
                   review,
                   paperStatus.paper(),
@@ -257,12 +257,12 @@ class DeclarationBeforePapersTest {
           Engine.assess(caseFile, story.assessment().knownAt(), story.assessment().about());
       assertEquals(List.of(), assessment.reviews());
       assertEquals(1, assessment.findings().size());
-      VisibleCase clerk = Engine.visibleTo(caseFile, assessment, PeopleFixtures.CLERK);
+      VisibleCase clerk = AccessEngine.visibleTo(caseFile, assessment, PeopleFixtures.CLERK);
       assertThat(clerk.journal())
           .noneMatch(entry -> entry.event() instanceof ReviewEvent.ReviewOpened);
       assertEquals(List.of(), clerk.assessment().findings());
       for (PersonId person : List.of(PeopleFixtures.MANAGER, PeopleFixtures.OFFICER)) {
-        VisibleCase visible = Engine.visibleTo(caseFile, assessment, person);
+        VisibleCase visible = AccessEngine.visibleTo(caseFile, assessment, person);
         assertFalse(referral(visible).answers().isEmpty(), person.value());
         assertEquals(1, visible.assessment().findings().size());
       }
@@ -280,7 +280,9 @@ class DeclarationBeforePapersTest {
               new EntryFlag(
                   EntryFlag.Kind.LATE, Optional.of("NS-H-01"), "Completed after the due date."));
       List<EntryFlag> seen =
-          Engine.visibleTo(caseFile, story.assessment(), PeopleFixtures.CLERK).journal().stream()
+          AccessEngine.visibleTo(caseFile, story.assessment(), PeopleFixtures.CLERK)
+              .journal()
+              .stream()
               .filter(e -> e.event() instanceof ReviewEvent.ReviewOpened)
               .flatMap(e -> e.verdict().marks().stream())
               .toList();

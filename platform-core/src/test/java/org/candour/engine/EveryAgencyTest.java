@@ -60,17 +60,18 @@ class EveryAgencyTest {
   void gives_an_agency_access_to_the_case_until_it_has_answered() {
     CaseScenario asked = owedBy(every());
     assertTrue(
-        Engine.checkAccess(asked.caseFile(), asked.assessment(), PeopleFixtures.CLERK).open());
+        AccessEngine.checkAccess(asked.caseFile(), asked.assessment(), PeopleFixtures.CLERK)
+            .open());
     CaseScenario answered = answers(asked, PeopleFixtures.CLERK, "icb");
     assertFalse(
-        Engine.checkAccess(answered.caseFile(), answered.assessment(), PeopleFixtures.CLERK)
+        AccessEngine.checkAccess(answered.caseFile(), answered.assessment(), PeopleFixtures.CLERK)
             .open());
     CaseScenario involved =
         answered
             .by(PeopleFixtures.MANAGER)
             .does(new AgencyEvent.AgenciesNamed("r1", Set.of("icb")));
     assertTrue(
-        Engine.checkAccess(involved.caseFile(), involved.assessment(), PeopleFixtures.CLERK)
+        AccessEngine.checkAccess(involved.caseFile(), involved.assessment(), PeopleFixtures.CLERK)
             .open());
   }
 

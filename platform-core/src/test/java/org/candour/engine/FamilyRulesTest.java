@@ -35,7 +35,7 @@ class FamilyRulesTest {
   }
 
   private static VisibleCase seenBy(PersonId person, CaseScenario scenario) {
-    return Engine.visibleTo(
+    return AccessEngine.visibleTo(
         scenario.caseFile(), scenario.assessment(), scenario.assessment(), person);
   }
 

@@ -91,7 +91,7 @@ class LeastDisclosureTest {
   }
 
   private static VisibleCase view(CaseScenario story, PersonId person) {
-    return Engine.visibleTo(story.caseFile(), story.assessment(), person);
+    return AccessEngine.visibleTo(story.caseFile(), story.assessment(), person);
   }
 
   private static String journal(CaseScenario story, PersonId person) {
@@ -178,7 +178,7 @@ class LeastDisclosureTest {
       JournalEvent attempt = CaseScenario.decides("review", CaseScenario.fullPanel());
       List<Reason> all = decided.by(CLERK).isRefused(attempt);
       List<Reason> told =
-          Engine.visibility(decided.caseFile(), decided.assessment(), CLERK)
+          AccessEngine.visibility(decided.caseFile(), decided.assessment(), CLERK)
               .refusal(List.of(attempt), all);
       assertThat(all).anyMatch(reason -> reason.kind() != Reason.Kind.AUTHORITY);
       assertThat(told).isNotEmpty().allMatch(reason -> reason.kind() == Reason.Kind.AUTHORITY);
@@ -259,11 +259,12 @@ class LeastDisclosureTest {
             .does(CaseScenario.decides("review", CaseScenario.fullPanel()));
 
     assertThat(
-            Engine.canDeclareConflicts(early.caseFile(), early.assessment(), PeopleFixtures.CHIEF))
+            AccessEngine.canDeclareConflicts(
+                early.caseFile(), early.assessment(), PeopleFixtures.CHIEF))
         .isFalse();
     assertThat(journal(early, PeopleFixtures.CHIEF)).doesNotContain("POLICE-RETURN");
     assertThat(
-            Engine.canDeclareConflicts(
+            AccessEngine.canDeclareConflicts(
                 decided.caseFile(), decided.assessment(), PeopleFixtures.CHIEF))
         .isTrue();
     assertThat(journal(decided, PeopleFixtures.CHIEF)).contains("POLICE-RETURN");

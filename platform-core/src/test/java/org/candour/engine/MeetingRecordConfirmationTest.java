@@ -35,7 +35,7 @@ class MeetingRecordConfirmationTest {
   }
 
   private boolean asked(CaseScenario story) {
-    return Engine.unconfirmedAttendances(story.caseFile().journal()).stream()
+    return PeopleEngine.unconfirmedAttendances(story.caseFile().journal()).stream()
         .anyMatch(unconfirmedAttendance -> unconfirmedAttendance.sequence() == sequence);
   }
 

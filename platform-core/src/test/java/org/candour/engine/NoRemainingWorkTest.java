@@ -20,6 +20,7 @@ import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ class NoRemainingWorkTest {
     void counts_as_ended_in_the_statistics() {
       assertEquals(
           Map.of(ReviewFigures.Stage.ENDED, 2L),
-          Engine.figures(both.caseFile(), both.now().instant()).get(0).days());
+          new ReviewFiguresCalculator(both.caseFile(), both.now().instant()).all().get(0).days());
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.candour.engine.scrutiny.SamplingFrame;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -63,9 +64,11 @@ class OpenedByMistakeTest {
 
     @Test
     void and_is_excluded_from_statistics_and_samples() {
-      assertEquals(1, Engine.figures(story.caseFile(), story.now().instant()).size());
+      assertEquals(
+          1, new ReviewFiguresCalculator(story.caseFile(), story.now().instant()).all().size());
       assertTrue(isDrawnFrom(story));
-      assertEquals(List.of(), Engine.figures(closed.caseFile(), closed.now().instant()));
+      assertEquals(
+          List.of(), new ReviewFiguresCalculator(closed.caseFile(), closed.now().instant()).all());
       assertFalse(isDrawnFrom(closed));
     }
 
@@ -146,7 +149,10 @@ class OpenedByMistakeTest {
           new AccessEvent.AccessRequested(
               PeopleFixtures.NURSE, Map.of("reason", new Value.Text("I referred the child too.")));
       assertEquals(
-          1, Engine.access(closed.by(PeopleFixtures.NURSE).does(asks).caseFile()).waiting().size());
+          1,
+          AccessEngine.access(closed.by(PeopleFixtures.NURSE).does(asks).caseFile())
+              .waiting()
+              .size());
     }
 
     @Test

@@ -109,7 +109,7 @@ record PeopleJournalScenario(
   }
 
   Roster roster() {
-    return Engine.roster(peopleFile.journal(), Instant.MAX);
+    return PeopleEngine.roster(peopleFile.journal(), Instant.MAX);
   }
 
   boolean hasRole(PersonId person, Holding holding, String when) {

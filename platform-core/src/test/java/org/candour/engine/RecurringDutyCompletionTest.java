@@ -72,7 +72,7 @@ public class RecurringDutyCompletionTest {
   }
 
   private static List<String> statuses(MeetingScenario in) {
-    return Engine.duties(
+    return ScheduleEngine.duties(
             FRAMEWORK,
             DutyHistory.in(in.bodyFile().body(), in.bodyFile().journal(), in.now().day()),
             in.now().day(),
@@ -261,7 +261,7 @@ public class RecurringDutyCompletionTest {
     DutyHistory opened = DutyHistory.none().beginning(day("Thu 5 Mar 2026"));
     assertEquals(
         List.of("OPEN 2026-05-05"),
-        Engine.duties(FRAMEWORK, opened, day("Mon 9 Mar 2026"), TestDates.CALENDAR).stream()
+        ScheduleEngine.duties(FRAMEWORK, opened, day("Mon 9 Mar 2026"), TestDates.CALENDAR).stream()
             .filter(r -> r.id().equals("audit"))
             .map(r -> r.expected().state() + " " + r.expected().by())
             .toList());
@@ -277,7 +277,8 @@ public class RecurringDutyCompletionTest {
   }
 
   private static List<String> missed(Framework framework, DutyHistory history) {
-    return Engine.duties(framework, history, day("Mon 9 Mar 2026"), TestDates.CALENDAR).stream()
+    return ScheduleEngine.duties(framework, history, day("Mon 9 Mar 2026"), TestDates.CALENDAR)
+        .stream()
         .map(RecurringObligation::expected)
         .filter(e -> e.state() == ExpectedOccurrence.State.MISSED)
         .map(e -> e.by().toString())
@@ -300,7 +301,7 @@ public class RecurringDutyCompletionTest {
 
   private static String due(FrameworkHistory versions, Occurrences.Time... done) {
     return RecurringObligation.oldestOutstanding(
-            Engine.duties(
+            ScheduleEngine.duties(
                 versions,
                 DutyHistory.none().withDone("monthly", List.of(done)),
                 day("Tue 9 Jun 2026"),

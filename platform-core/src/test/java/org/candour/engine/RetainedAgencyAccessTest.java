@@ -39,7 +39,7 @@ class RetainedAgencyAccessTest {
   }
 
   private static boolean hasAccess(CaseScenario story, PersonId person) {
-    return Engine.checkAccess(story.caseFile(), story.assessment(), person).open();
+    return AccessEngine.checkAccess(story.caseFile(), story.assessment(), person).open();
   }
 
   @Test
@@ -60,7 +60,7 @@ class RetainedAgencyAccessTest {
             .does(new AgenciesNamed("r1", Set.of("schools")));
     assertEquals(
         List.of(),
-        Engine.parties(named.caseFile(), named.assessment()).all().stream()
+        AccessEngine.parties(named.caseFile(), named.assessment()).all().stream()
             .filter(party -> party.code().equals("agency:schools"))
             .toList());
   }

@@ -8,7 +8,7 @@ import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.framework.Framework;
-import org.candour.engine.Engine;
+import org.candour.engine.ScheduleEngine;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class AgendaTest {
   }
 
   private static List<String> on(String day) {
-    return Engine.agenda(framework(), "case-panel", LocalDate.parse(day)).stream()
+    return ScheduleEngine.agenda(framework(), "case-panel", LocalDate.parse(day)).stream()
         .map(AgendaItem::displayText)
         .toList();
   }
@@ -63,8 +63,10 @@ class AgendaTest {
     void is_empty_where_the_framework_says_nothing() {
       Framework silent =
           SmallFramework.with("Northshire", "Northshire").read().framework().orElseThrow();
-      assertEquals(List.of(), Engine.agenda(silent, "case-panel", LocalDate.parse("2026-11-10")));
-      assertEquals(List.of(), Engine.agenda(silent, "nobody", LocalDate.parse("2026-11-10")));
+      assertEquals(
+          List.of(), ScheduleEngine.agenda(silent, "case-panel", LocalDate.parse("2026-11-10")));
+      assertEquals(
+          List.of(), ScheduleEngine.agenda(silent, "nobody", LocalDate.parse("2026-11-10")));
     }
   }
 

@@ -24,6 +24,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.AppointmentValidationResult;
 import org.candour.engine.people.Nomination;
 import org.candour.engine.people.Vacancy;
@@ -295,7 +296,7 @@ class AppointmentRulesTest {
   @Nested
   class What_is_vacant {
     private List<String> vacant() {
-      return Engine.vacancies(framework, new Appointments(held), DAY).stream()
+      return PeopleEngine.vacancies(framework, new Appointments(held), DAY).stream()
           .map(Vacancy::message)
           .toList();
     }
@@ -319,7 +320,7 @@ class AppointmentRulesTest {
 
     @Test
     void cites_the_rule_of_the_seat_or_of_its_body() {
-      List<Vacancy> all = Engine.vacancies(framework, new Appointments(held), DAY);
+      List<Vacancy> all = PeopleEngine.vacancies(framework, new Appointments(held), DAY);
       assertEquals("SS-A-05", all.get(0).rule().orElseThrow().id().value());
       assertEquals(
           Optional.of("SS-A-06"),

@@ -72,7 +72,10 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
+import org.candour.engine.ScheduleEngine;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
@@ -451,7 +454,7 @@ public final class CasePageFixture {
    */
   public CaseView seenFrom(String seat) {
     VisibleCase visible =
-        Engine.visibleTo(
+        AccessEngine.visibleTo(
             caseFile(), Engine.assess(caseFile(), NOW, NOW), new PersonId("seat-" + seat));
     return view(visible.journal(), visible.papers());
   }
@@ -487,7 +490,8 @@ public final class CasePageFixture {
 
   /** Returns the case as a person outside the business unit sees it. */
   public CaseView seenBy(PersonId person) {
-    VisibleCase visible = Engine.visibleTo(caseFile(), Engine.assess(caseFile(), NOW, NOW), person);
+    VisibleCase visible =
+        AccessEngine.visibleTo(caseFile(), Engine.assess(caseFile(), NOW, NOW), person);
     Caller caller =
         new Caller(
             new TenantUser(framework.partnership(), person),
@@ -499,14 +503,15 @@ public final class CasePageFixture {
             framework);
     return withTasksOf(
         person,
-        List.copyOf(Engine.assignedTasks(caseFile(), visible.assessment(), person)),
+        List.copyOf(PeopleEngine.assignedTasks(caseFile(), visible.assessment(), person)),
         view(caller, visible.journal(), visible.papers(), visible.assessment(), visible.family()));
   }
 
   /** Returns the whole case, as the business unit sees it. */
   public CaseView view() {
     return view(
-        journal, Engine.visibleTo(caseFile(), Engine.assess(caseFile(), NOW, NOW), TEAM).papers());
+        journal,
+        AccessEngine.visibleTo(caseFile(), Engine.assess(caseFile(), NOW, NOW), TEAM).papers());
   }
 
   private CaseView view(List<JournalEntry> history, List<PaperStatus> papers) {
@@ -545,7 +550,7 @@ public final class CasePageFixture {
         "permissions",
         new CaseView.Permissions(
             theirs,
-            List.copyOf(Engine.reportOnlyTasks(caseFile(), all.assessment(), person)),
+            List.copyOf(PeopleEngine.reportOnlyTasks(caseFile(), all.assessment(), person)),
             all.permissions().authorOnly(),
             all.accessManagement(),
             tasksOf(person),
@@ -610,7 +615,8 @@ public final class CasePageFixture {
 
   private List<VisibleTask> tasksOf(PersonId person) {
     Assessment whole = Engine.assess(caseFile(), NOW, NOW);
-    return VisibleTask.in(caseFile(), whole, Engine.visibleTo(caseFile(), whole, person), person);
+    return VisibleTask.in(
+        caseFile(), whole, AccessEngine.visibleTo(caseFile(), whole, person), person);
   }
 
   /** Makes the case one whose referral left out a fact. */
@@ -681,7 +687,7 @@ public final class CasePageFixture {
             seats,
             candidates,
             bodies.get(body),
-            Engine.agenda(framework, body, status.startsAt().day())),
+            ScheduleEngine.agenda(framework, body, status.startsAt().day())),
         new MeetingView.CaseLabel(
             "T-2026-0001", "Child <F>", step.options(), step.name(), true, List.of(), List.of()));
   }

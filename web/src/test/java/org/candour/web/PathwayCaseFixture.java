@@ -25,6 +25,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.CaseFile;
@@ -134,7 +135,7 @@ public final class PathwayCaseFixture {
   /** Returns the case as the holder of this post sees it. */
   public CaseView view(String post) {
     VisibleCase visible =
-        Engine.visibleTo(caseFile(), Engine.assess(caseFile(), NOW, NOW), new PersonId(post));
+        AccessEngine.visibleTo(caseFile(), Engine.assess(caseFile(), NOW, NOW), new PersonId(post));
     return new CaseView(
         caller(post),
         "case",

@@ -24,7 +24,7 @@ import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.assessment.RestrictedContent;
@@ -144,7 +144,7 @@ class WaysOutTest {
     readers.retainAll(unfiltered);
 
     readers.removeAll(callers(RestrictedContent.class, "shareable"));
-    readers.removeAll(callers(Engine.class, "visibleTo", "visibility"));
+    readers.removeAll(callers(AccessEngine.class, "visibleTo", "visibility"));
     readers.removeAll(callers(CaseViewBuilder.class, "ofCase"));
     assertThat(readers)
         .containsExactlyInAnyOrderElementsOf(

@@ -14,7 +14,7 @@ import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.tasks.Task;
@@ -27,7 +27,7 @@ record AccessChanges(Scene at) {
         at.returns()
             .flatMap(
                 task ->
-                    Engine.access(at.state().file())
+                    AccessEngine.access(at.state().file())
                         .representativesOf(task.owner().agency().orElseThrow())
                         .contact()
                         .stream()),
@@ -49,7 +49,7 @@ record AccessChanges(Scene at) {
 
   boolean liftConflict() {
     return at.withAny(
-        Engine.access(at.state().file()).conflicts().keySet().stream()
+        AccessEngine.access(at.state().file()).conflicts().keySet().stream()
             .sorted(Comparator.comparing(PersonId::value)),
         person -> execute(at.manager(), new AccessCommand.EndConflict(person, Answers.TEXT)));
   }
@@ -67,7 +67,7 @@ record AccessChanges(Scene at) {
   }
 
   boolean grantAccessForToday() {
-    Set<PersonId> excluded = Engine.access(at.state().file()).excluded().keySet();
+    Set<PersonId> excluded = AccessEngine.access(at.state().file()).excluded().keySet();
     return anyone(sight -> !sight.open && !excluded.contains(sight.person()))
         .anyMatch(this::grantAccessForToday);
   }
@@ -163,6 +163,6 @@ record AccessChanges(Scene at) {
 
   private boolean hasAccess(PersonId person) {
     CaseState now = CaseState.read(at.world(), at.reference());
-    return Engine.checkAccess(now.file(), now.assessment(), person).open();
+    return AccessEngine.checkAccess(now.file(), now.assessment(), person).open();
   }
 }

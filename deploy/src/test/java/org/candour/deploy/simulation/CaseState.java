@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.assessment.ActionStatus;
@@ -75,7 +76,7 @@ record CaseState(String reference, CaseFile file, Assessment assessment, List<Ta
   /** Returns those who act for the task's owner and can open the case. */
   Stream<PersonId> owners(Task task, List<PersonId> people) {
     CaseTasks all = new CaseTasks(file, assessment);
-    Function<PersonId, AccessDecision> access = Engine.accessChecker(file, assessment);
+    Function<PersonId, AccessDecision> access = AccessEngine.accessChecker(file, assessment);
     return people.stream().filter(person -> all.isFor(task, person) && access.apply(person).open());
   }
 

@@ -23,7 +23,7 @@ import org.candour.application.reporting.comparison.ReviewCategories;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -82,7 +82,7 @@ final class Conclusions implements Observer {
                         task.timing())));
     state.assessment().all().forEach(review -> addProgress(review, state.now(), lines));
     Function<PersonId, AccessDecision> access =
-        Engine.accessChecker(state.file(), state.assessment());
+        AccessEngine.accessChecker(state.file(), state.assessment());
     List<PersonId> readers =
         world.cast().everyone().stream().filter(person -> access.apply(person).open()).toList();
     lines.add(line("readers", readers));

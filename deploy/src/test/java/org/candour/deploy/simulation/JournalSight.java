@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.actions.ActionOwners;
@@ -39,8 +39,8 @@ final class JournalSight {
   JournalSight(CaseState state, Caller caller) {
     this.state = state;
     this.caller = caller;
-    open = Engine.checkAccess(state.file(), state.assessment(), person()).open();
-    filter = Engine.visibility(state.file(), state.assessment(), person());
+    open = AccessEngine.checkAccess(state.file(), state.assessment(), person()).open();
+    filter = AccessEngine.visibility(state.file(), state.assessment(), person());
     visible = filter.of(state.assessment());
     tasks = open ? VisibleTask.in(state.file(), state.assessment(), visible, person()) : List.of();
   }
@@ -76,7 +76,7 @@ final class JournalSight {
             open,
             mustDeclare(),
             isBlinded(),
-            Engine.access(state.file()).excluded().containsKey(person()),
+            AccessEngine.access(state.file()).excluded().containsKey(person()),
             reviews().stream().map(ReviewStatus::review).toList(),
             deadlines().stream().map(StepDeadline::step).toList(),
             ownTasks().stream().map(Task::step).toList(),

@@ -31,7 +31,7 @@ import org.candour.application.work.home.HomeView;
 import org.candour.application.work.home.LiveReviews;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
@@ -546,7 +546,9 @@ final class ListComparison {
     CaseState state = sight.state;
     for (LateItem item : late.items()) {
       if (item.reference().equals(state.reference())) {
-        assertThat(Engine.visibleTo(state.file(), state.assessment(), user.person()).hiddenSteps())
+        assertThat(
+                AccessEngine.visibleTo(state.file(), state.assessment(), user.person())
+                    .hiddenSteps())
             .as("%s sees %s", user, item)
             .isEmpty();
         if (item.kind() == LateItem.Kind.REVIEW && item.path().isPresent()) {

@@ -10,7 +10,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 
 /**
  * The people who read the figures. They can open different cases, but must be given the same
@@ -57,7 +57,7 @@ final class Readers {
     for (String reference : world.tally().cases()) {
       // Two simulated cases can be about one person, and the conflict then carries over.
       if (declared.add(reference)
-          && !Engine.access(CaseState.read(world, reference).file())
+          && !AccessEngine.access(CaseState.read(world, reference).file())
               .conflicts()
               .containsKey(person)) {
         new AccessChanges(Scene.of(world, reference)).declareConflict(person);

@@ -45,6 +45,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -92,7 +93,7 @@ public record CaseCommandHandler(CommandContext context) {
       CaseFile caseFile = context.data().asCaseFile(row.id(), journal);
       Assessment assessment = Engine.assess(caseFile, proposal.now(), proposal.now());
       throw RollbackException.refused(
-          Engine.visibility(caseFile, assessment, context.person())
+          AccessEngine.visibility(caseFile, assessment, context.person())
               .refusal(events, refused.reasons()));
     }
     return write(row, journal, CommandContext.requireAccepted(ruling));

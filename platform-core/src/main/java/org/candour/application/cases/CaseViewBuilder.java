@@ -23,7 +23,9 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.access.AccessRules;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
@@ -58,7 +60,7 @@ public record CaseViewBuilder(RequestContext request) {
       String id, PartnershipData.StoredJournal journal, Assessment whole, Assessment current) {
     CaseFile caseFile = request.data().asCaseFile(id, journal);
     PersonId person = request.person();
-    VisibleCase visible = Engine.visibleTo(caseFile, whole, current, person);
+    VisibleCase visible = AccessEngine.visibleTo(caseFile, whole, current, person);
     Assessment assessment = visible.assessment();
     List<Task> tasks =
         request
@@ -77,8 +79,10 @@ public record CaseViewBuilder(RequestContext request) {
             visible.limited());
     CaseView.Permissions permissions =
         new CaseView.Permissions(
-            new LazyList<>(() -> List.copyOf(Engine.assignedTasks(caseFile, assessment, person))),
-            new LazyList<>(() -> List.copyOf(Engine.reportOnlyTasks(caseFile, assessment, person))),
+            new LazyList<>(
+                () -> List.copyOf(PeopleEngine.assignedTasks(caseFile, assessment, person))),
+            new LazyList<>(
+                () -> List.copyOf(PeopleEngine.reportOnlyTasks(caseFile, assessment, person))),
             personalStatements(visible.journal()),
             accessManagement(caseFile, current),
             new LazyList<>(() -> VisibleTask.among(tasks, caseFile, whole, visible, person)),
@@ -115,13 +119,13 @@ public record CaseViewBuilder(RequestContext request) {
 
   private CaseView.AccessManagement accessManagement(CaseFile caseFile, Assessment current) {
     PersonId by = request.person();
-    boolean decidesRequests = Engine.decidesAccessRequests(caseFile, current, by);
+    boolean decidesRequests = AccessEngine.decidesAccessRequests(caseFile, current, by);
     return new CaseView.AccessManagement(
         decidesRequests
-            || (Engine.canDeclareConflicts(caseFile, current, by)
-                && Engine.visibility(caseFile, current, by).reads(ReviewType.OF_CASE))
+            || (AccessEngine.canDeclareConflicts(caseFile, current, by)
+                && AccessEngine.visibility(caseFile, current, by).reads(ReviewType.OF_CASE))
             || namesRepresentatives(caseFile, current),
-        decidesRequests ? Engine.access(caseFile).waiting().size() : 0);
+        decidesRequests ? AccessEngine.access(caseFile).waiting().size() : 0);
   }
 
   /** Returns whether the caller may name representatives for any agency in the case. */
@@ -170,7 +174,8 @@ public record CaseViewBuilder(RequestContext request) {
     return framework(
         oneVersion && opened.undeclared().isEmpty()
             ? whole
-            : Engine.visibleTo(opened.caseFile(), whole, whole, request.person()).assessment());
+            : AccessEngine.visibleTo(opened.caseFile(), whole, whole, request.person())
+                .assessment());
   }
 
   private Framework framework(Assessment assessment) {

@@ -6,7 +6,7 @@ import org.candour.application.common.store.UnconfirmedAttendanceRow;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 
 /** Keeps the projection of who has yet to confirm a meeting's record up to date. */
 final class ConfirmationProjector implements CaseListener {
@@ -25,7 +25,7 @@ final class ConfirmationProjector implements CaseListener {
   }
 
   private static List<UnconfirmedAttendanceRow> rows(CaseUpdate update) {
-    return Engine.unconfirmedAttendances(update.journal()).stream()
+    return PeopleEngine.unconfirmedAttendances(update.journal()).stream()
         .map(
             attendance ->
                 new UnconfirmedAttendanceRow(

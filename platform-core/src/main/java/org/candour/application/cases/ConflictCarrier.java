@@ -41,7 +41,7 @@ import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.PublicReferralEvent.ReferralConflictRecorded;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.family.CasePeople;
 import org.candour.engine.participants.AccessRecord;
@@ -138,8 +138,8 @@ public final class ConflictCarrier {
                 row.id(), update.journal().subList(0, update.journal().size() - events.size()));
     CasePeople people = ReferralMatcher.people(about, after);
     CasePeople earlier = ReferralMatcher.people(row.about(), before);
-    AccessRecord access = Engine.access(after);
-    AccessRecord earlierAccess = Engine.access(before);
+    AccessRecord access = AccessEngine.access(after);
+    AccessRecord earlierAccess = AccessEngine.access(before);
     if (people.equals(earlier)
         && earlierAccess.excluded().entrySet().containsAll(access.excluded().entrySet())) {
       return false;
@@ -196,7 +196,7 @@ public final class ConflictCarrier {
       // A blind audit also closes a case, but is no conflict.
       if (exclusion
           .caseId()
-          .map(id -> Engine.access(file(id)).conflicts().containsKey(exclusion.person()))
+          .map(id -> AccessEngine.access(file(id)).conflicts().containsKey(exclusion.person()))
           .orElse(true)) {
         incoming.add(new Conflict(exclusion.person(), in.now(), false));
       }
@@ -235,7 +235,7 @@ public final class ConflictCarrier {
       return conflicts;
     }
     Set<PersonId> managers = new HashSet<>(in.data().authorityAt(in.now()).businessUnitMembers());
-    managers.removeAll(Engine.access(file(caseId)).conflicts().keySet());
+    managers.removeAll(AccessEngine.access(file(caseId)).conflicts().keySet());
     conflicts.stream()
         .filter(conflict -> !conflict.carried())
         .map(Conflict::person)
@@ -252,7 +252,7 @@ public final class ConflictCarrier {
       return List.of();
     }
     CaseFile caseFile = file(caseId);
-    Set<PersonId> conflicted = new HashSet<>(Engine.access(caseFile).conflicts().keySet());
+    Set<PersonId> conflicted = new HashSet<>(AccessEngine.access(caseFile).conflicts().keySet());
     EntryMetadata opening = caseFile.journal().get(0).metadata();
     List<Conflict> added = new ArrayList<>();
     for (Conflict conflict : incoming) {
@@ -273,7 +273,7 @@ public final class ConflictCarrier {
     if (!added.isEmpty()) {
       long sequence = append(caseId, added);
       closeReferrals(caseId, List.of(people));
-      new ConflictNotifier(mail).carried(caseId, sequence, Engine.access(file(caseId)));
+      new ConflictNotifier(mail).carried(caseId, sequence, AccessEngine.access(file(caseId)));
     }
     return added;
   }
@@ -365,7 +365,7 @@ public final class ConflictCarrier {
   }
 
   private static List<Conflict> conflictsIn(CaseFile caseFile, Predicate<PersonId> isNew) {
-    return Engine.access(caseFile).conflicts().entrySet().stream()
+    return AccessEngine.access(caseFile).conflicts().entrySet().stream()
         .map(
             each ->
                 new Conflict(

@@ -3,7 +3,7 @@ package org.candour.application.cases;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.Engine;
+import org.candour.engine.PaperEngine;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
@@ -53,7 +53,7 @@ public record PaperView(
       return hidden(view, Optional.of(paperStatus));
     }
     List<PaperSource> drawn =
-        Engine.paperSources(
+        PaperEngine.paperSources(
             view.history(),
             review,
             paperStatus.paper(),
@@ -70,7 +70,8 @@ public record PaperView(
         Optional.of(paperStatus),
         drawn,
         partly,
-        Engine.mergedRows(view.history(), review, paperStatus.paper(), now, view.seenSubjects()));
+        PaperEngine.mergedRows(
+            view.history(), review, paperStatus.paper(), now, view.seenSubjects()));
   }
 
   private static PaperView hidden(CaseView view, Optional<PaperStatus> paperStatus) {

@@ -24,7 +24,7 @@ import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.CaseReferrals;
@@ -85,7 +85,7 @@ record ReferralWithdrawal(
                 ReferralCodec.write(asSent()),
                 entries.stream().flatMap(entry -> file(entry.event()).stream()).toList(),
                 ""));
-    if (!Engine.access(opened.caseFile()).excluded().isEmpty()) {
+    if (!AccessEngine.access(opened.caseFile()).excluded().isEmpty()) {
       context
           .repository(ReferralAccessRepository.class)
           .addMatches(context.partnership(), opened.row().id(), List.of(reference));

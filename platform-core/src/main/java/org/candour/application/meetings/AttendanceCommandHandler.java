@@ -28,6 +28,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -131,7 +132,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
             item -> {
               CaseRow row = work.caseOf(item);
               LoadedCase file = work.change().data().cases().load(row.id(), work.now());
-              if (!Engine.access(file.caseFile()).excluded().containsKey(interest.person())) {
+              if (!AccessEngine.access(file.caseFile()).excluded().containsKey(interest.person())) {
                 work.cases()
                     .appendIfAccepted(
                         row,

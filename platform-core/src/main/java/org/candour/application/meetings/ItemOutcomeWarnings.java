@@ -10,7 +10,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.Assessment.Attention;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -29,7 +29,8 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
       if (request.reads(item.caseId(), item.review())
           && !item.concluded().equals(Optional.of(MeetingStatus.NOT_SHOWN))) {
         LoadedCase file = request.load(item.caseId());
-        if (Engine.outstandingDeclarations(file.caseFile(), file.assessment(), request.person())
+        if (AccessEngine.outstandingDeclarations(
+                file.caseFile(), file.assessment(), request.person())
             .isEmpty()) {
           byItem.put(item.item(), warnings(item, file));
         }

@@ -42,6 +42,7 @@ import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.retention.MeetingRecords;
+import org.candour.engine.retention.RetentionValidator;
 import org.candour.proof.ByteString;
 
 /** Handles commands on one meeting within a transaction. */
@@ -177,7 +178,8 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
       throw noSuchItem();
     }
     Optional<Reason> held =
-        Engine.erasureHold(change().data().cases().load(caseId, now()).caseFile());
+        RetentionValidator.heldInCase(
+            change().data().cases().load(caseId, now()).caseFile().journal());
     if (held.isPresent() && change().caller().inBusinessUnit()) {
       throw RollbackException.refused(held.get());
     }

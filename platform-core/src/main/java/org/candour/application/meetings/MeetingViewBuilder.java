@@ -42,7 +42,9 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
+import org.candour.engine.ScheduleEngine;
 import org.candour.engine.access.BodyVisibility;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.challenges.VisibleChallenge;
@@ -149,8 +151,9 @@ record MeetingViewBuilder(RequestContext request) {
   private boolean unseen(ItemStanding item) {
     LoadedCase file = request.load(item.caseId());
     PersonId person = request.person();
-    return !Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person).isEmpty()
-        || Engine.visibleTo(file.caseFile(), file.assessment(), person).hiddenSteps().stream()
+    return !AccessEngine.outstandingDeclarations(file.caseFile(), file.assessment(), person)
+            .isEmpty()
+        || AccessEngine.visibleTo(file.caseFile(), file.assessment(), person).hiddenSteps().stream()
             .anyMatch(u -> u.review().equals(item.review()) && u.step().id().equals(item.step()));
   }
 
@@ -184,7 +187,7 @@ record MeetingViewBuilder(RequestContext request) {
         new BodyVisibility(request.person(), administers(status))
             .history(journal.entries(), entry -> isVisible(entry, status)),
         JournalWriter.tag(journal.head()).hex(),
-        Engine.agenda(framework, status.body(), status.startsAt().day()),
+        ScheduleEngine.agenda(framework, status.body(), status.startsAt().day()),
         request.data().calendar().closed(status.startsAt().day()),
         expected,
         expected.isEmpty() && !administers(status)
@@ -329,7 +332,7 @@ record MeetingViewBuilder(RequestContext request) {
   private List<PersonId> undeclared(ItemStanding item, List<PersonId> attendees) {
     LoadedCase file = request.load(item.caseId());
     return attendees.stream()
-        .filter(person -> Engine.mustDeclare(file.caseFile(), file.assessment(), person))
+        .filter(person -> AccessEngine.mustDeclare(file.caseFile(), file.assessment(), person))
         .toList();
   }
 
@@ -339,13 +342,14 @@ record MeetingViewBuilder(RequestContext request) {
     return VisibleChallenge.in(
         file.caseFile(),
         file.assessment(),
-        Engine.visibleTo(file.caseFile(), file.assessment(), request.person()).journal(),
+        AccessEngine.visibleTo(file.caseFile(), file.assessment(), request.person()).journal(),
         request.person());
   }
 
   private boolean declared(ItemStanding item) {
     LoadedCase file = request.load(item.caseId());
-    return Engine.outstandingDeclarations(file.caseFile(), file.assessment(), request.person())
+    return AccessEngine.outstandingDeclarations(
+            file.caseFile(), file.assessment(), request.person())
         .isEmpty();
   }
 

@@ -35,6 +35,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.ScheduleEngine;
 import org.candour.engine.access.BodyVisibility;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.meetings.BodyFile;
@@ -119,13 +120,13 @@ public record RecurringDutyCalculator(
   }
 
   private List<RecurringObligation> programme(String body, DutyHistory history) {
-    return Engine.programme(data.history(), body, history, today(), data.calendar());
+    return ScheduleEngine.programme(data.history(), body, history, today(), data.calendar());
   }
 
   private List<RecurringObligation> dutyStatuses(
       Framework framework, String body, DutyHistory history) {
     List<String> dutyIds = duties(framework, body).map(RecurringDuty::id).toList();
-    return Engine.duties(data.history(), history, today(), data.calendar()).stream()
+    return ScheduleEngine.duties(data.history(), history, today(), data.calendar()).stream()
         .filter(recurring -> dutyIds.contains(recurring.id()))
         .toList();
   }

@@ -17,7 +17,7 @@ import org.candour.application.messaging.mail.InvitationExpiry;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.ContactDetails;
 import org.candour.engine.people.InvitedPerson;
@@ -142,7 +142,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
     PartnershipJournal journal = journal();
     PartnershipData.StoredJournal after =
         PartnershipJournal.append(context, journal.toEvents(command));
-    return Engine.roster(after.entries(), Instant.MAX);
+    return PeopleEngine.roster(after.entries(), Instant.MAX);
   }
 
   private PartnershipJournal journal() {

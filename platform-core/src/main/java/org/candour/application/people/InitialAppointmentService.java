@@ -24,7 +24,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.AtInstant;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.Roster;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
@@ -112,7 +112,7 @@ public class InitialAppointmentService {
 
   private static boolean appoint(PartnershipJournal work, List<First> people) {
     PartnershipData.StoredJournal journal = work.journal();
-    Roster roster = Engine.roster(journal.entries(), Instant.MAX);
+    Roster roster = PeopleEngine.roster(journal.entries(), Instant.MAX);
     Authority authority = Authority.at(work.now(), work.data().history(), roster.appointments());
     Framework framework =
         authority

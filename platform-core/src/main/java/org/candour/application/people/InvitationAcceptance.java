@@ -23,7 +23,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.AccountRequest.Status;
 import org.candour.engine.people.InvitedPerson;
@@ -246,7 +246,7 @@ public record InvitationAcceptance(CommandRunner runner) {
     }
     PartnershipData.StoredJournal after =
         append(journal, profile.request(link.invited(), account), account);
-    Roster roster = Engine.roster(after.entries(), Instant.MAX);
+    Roster roster = PeopleEngine.roster(after.entries(), Instant.MAX);
     new AccountRequestNotifier(
             new MailEnqueuer(journal.partnership(), journal.tx(), journal.data(), journal.now()))
         .requested(roster.accountRequest(link.invited(), account).orElseThrow());

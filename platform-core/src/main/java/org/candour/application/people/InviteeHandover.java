@@ -16,7 +16,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.access.Parties;
 import org.candour.engine.people.AppointmentStatus;
 
@@ -29,7 +29,7 @@ record InviteeHandover(PartnershipId partnership, Store.Tx tx, PartnershipData d
    * @param journal the partnership's journal, including the acceptance
    */
   void complete(InvitationEvent.InvitationAccepted accepted, List<JournalEntry> journal) {
-    Engine.roster(journal, Instant.MAX).held().stream()
+    PeopleEngine.roster(journal, Instant.MAX).held().stream()
         .map(AppointmentStatus::appointment)
         .filter(appointment -> appointment.person().equals(accepted.person()))
         .map(Appointment::agency)

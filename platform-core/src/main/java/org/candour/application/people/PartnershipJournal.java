@@ -45,6 +45,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.ContactDetails;
@@ -76,12 +77,12 @@ public record PartnershipJournal(
   }
 
   public Roster roster() {
-    return Engine.roster(journal().entries(), Instant.MAX);
+    return PeopleEngine.roster(journal().entries(), Instant.MAX);
   }
 
   /** Returns the roster as if every name, address and declaration had been erased. */
   public Roster rosterWithoutPersonalValues() {
-    return Engine.roster(
+    return PeopleEngine.roster(
         data.withoutPersonalValues(
             JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership)),
         Instant.MAX);
@@ -167,7 +168,8 @@ public record PartnershipJournal(
   private PartnershipData.StoredJournal projected(
       PartnershipData.StoredJournal before, PartnershipData.StoredJournal after) {
     project(
-        Engine.roster(before.entries(), Instant.MAX), Engine.roster(after.entries(), Instant.MAX));
+        PeopleEngine.roster(before.entries(), Instant.MAX),
+        PeopleEngine.roster(after.entries(), Instant.MAX));
     return after;
   }
 

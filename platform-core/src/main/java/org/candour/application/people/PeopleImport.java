@@ -24,7 +24,7 @@ import org.candour.document.read.table.TableFile;
 import org.candour.domain.journal.InvitationEvent.PersonInvited;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.Roster;
 
 /** Imports people and their roles, in one transaction. */
@@ -62,7 +62,7 @@ record PeopleImport(CommandRunner runner, QueryRunner queries, TenantUser user, 
     List<JournalEvent> events = PlannedAppointments.none(context).eventsFor(command.roles());
     PartnershipData.StoredJournal after = PartnershipJournal.append(context, events);
     context.data().invalidateNames();
-    Roster roster = Engine.roster(after.entries(), Instant.MAX);
+    Roster roster = PeopleEngine.roster(after.entries(), Instant.MAX);
     List<IssuedInvitationLink> links = new ArrayList<>();
     for (JournalEvent event : events) {
       if (event instanceof PersonInvited invited) {

@@ -16,7 +16,7 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.Roster;
 
 /** Builds the {@link PeopleView} for a user. */
@@ -27,7 +27,7 @@ public record PeopleViewBuilder(RequestContext request) {
     Framework framework = request.data().history().on(day).orElse(request.framework());
     Roster roster =
         new InvitationExpiry(request.partnership(), request.tx())
-            .applyTo(Engine.roster(journal.entries(), Instant.MAX));
+            .applyTo(PeopleEngine.roster(journal.entries(), Instant.MAX));
     Instant moment = latest(journal);
     Appointments appointments = roster.appointments().at(moment);
     return new PeopleView(
@@ -35,8 +35,8 @@ public record PeopleViewBuilder(RequestContext request) {
         day,
         moment,
         manages() ? roster : withoutOthersContacts(roster),
-        Engine.vacancies(framework, appointments, day),
-        Engine.vacantPosts(framework, appointments, day),
+        PeopleEngine.vacancies(framework, appointments, day),
+        PeopleEngine.vacantPosts(framework, appointments, day),
         names(roster),
         manages(),
         manages() || request.caller().scrutineer(),

@@ -20,6 +20,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.PeopleFile;
@@ -42,7 +43,7 @@ record PlannedAppointments(PeopleFile people, Roster roster, Proposal request) {
             .data()
             .peopleFile(
                 JournalSubject.ofPartnership(context.partnership().value()), journal, false),
-        Engine.roster(journal.entries(), Instant.MAX),
+        PeopleEngine.roster(journal.entries(), Instant.MAX),
         context.proposal(List.of()).notBefore(journal.entries()));
   }
 
@@ -61,7 +62,7 @@ record PlannedAppointments(PeopleFile people, Roster roster, Proposal request) {
     return new PlannedAppointments(
         new PeopleFile(
             people.subject(), journal, people.frameworks(), people.calendar(), false, false),
-        Engine.roster(journal, Instant.MAX),
+        PeopleEngine.roster(journal, Instant.MAX),
         request);
   }
 

@@ -28,7 +28,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Recovery;
@@ -171,7 +171,7 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
                 .orElseThrow(
                     RollbackException.refusal(
                         Reason.integrity("partnership", "No policy is in force yet."))));
-    return Engine.roster(after.entries(), Instant.MAX);
+    return PeopleEngine.roster(after.entries(), Instant.MAX);
   }
 
   private static Authority authority(PartnershipJournal journal) {

@@ -20,7 +20,7 @@ import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
@@ -130,7 +130,7 @@ public record ReviewerEnroller(CommandContext context) {
   /** The role starts or ends now, even if the decision is reported with an earlier date. */
   private Roster append(PeopleCommand command) {
     CommandContext now = new CommandContext(context.request(), CommandOptions.now());
-    return Engine.roster(
+    return PeopleEngine.roster(
         PartnershipJournal.append(now, journal().toEvents(command)).entries(), Instant.MAX);
   }
 

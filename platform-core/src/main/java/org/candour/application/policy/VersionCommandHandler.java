@@ -32,7 +32,6 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
 import org.candour.engine.people.EffectiveDateCheck;
 import org.candour.engine.people.ProposedVersion;
 import org.candour.engine.validation.Strictness;
@@ -291,8 +290,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
 
   private int approve(PolicyVersionCommand.ApproveVersion approveVersion) {
     Optional<ProposedVersion> waiting =
-        Engine.proposedVersions(PartnershipJournal.of(context.request()).journal().entries())
-            .stream()
+        ProposedVersion.in(PartnershipJournal.of(context.request()).journal().entries()).stream()
             .filter(ProposedVersion::isPending)
             .findFirst();
     write(new PolicyEvent.PolicyApproved(approveVersion.version(), approveVersion.text()));

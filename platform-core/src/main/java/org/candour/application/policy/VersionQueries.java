@@ -18,7 +18,7 @@ import org.candour.domain.journal.PolicyEvent.PolicyReturned;
 import org.candour.domain.journal.PolicyEvent.PolicyWithdrawn;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.ProposedVersion;
 
 /** Queries on a partnership's published and pending policy versions within one request. */
@@ -35,7 +35,7 @@ record VersionQueries(
         queries,
         queries.request().tx().partnerships().frameworks(queries.partnership()),
         journal,
-        Engine.proposedVersions(journal),
+        ProposedVersion.in(journal),
         queries.request().tx().partnerships().withdrawn(queries.partnership()));
   }
 
@@ -84,7 +84,8 @@ record VersionQueries(
         false,
         approves
             ? proposedVersion
-                .sharedIdentityWarning(person, Engine.roster(journal, queries.request().now()))
+                .sharedIdentityWarning(
+                    person, PeopleEngine.roster(journal, queries.request().now()))
                 .stream()
                 .toList()
             : List.of());

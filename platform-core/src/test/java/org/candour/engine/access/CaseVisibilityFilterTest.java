@@ -23,9 +23,9 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.CaseScenario;
 import org.candour.engine.DecisionFixtures;
-import org.candour.engine.Engine;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.PeopleFixtures;
@@ -87,7 +87,7 @@ public class CaseVisibilityFilterTest {
   }
 
   private static VisibleCase seen(CaseScenario story, PersonId by) {
-    return Engine.visibleTo(story.caseFile(), story.assessment(), by);
+    return AccessEngine.visibleTo(story.caseFile(), story.assessment(), by);
   }
 
   public static List<String> steps(VisibleCase visible) {
@@ -158,7 +158,7 @@ public class CaseVisibilityFilterTest {
       assertThat(blind.journal()).isEqualTo(police.journal());
       assertThat(blind.assessment().plan().isEmpty()).isTrue();
       assertThat(
-              Engine.visibility(
+              AccessEngine.visibility(
                       followed.caseFile(), followed.assessment(), PeopleFixtures.INSPECTOR)
                   .ownActions()
                   .isEmpty())
@@ -171,7 +171,7 @@ public class CaseVisibilityFilterTest {
 
     @Test
     void nor_does_any_task_list_show_the_deadlines_of_others() {
-      assertThat(Engine.parties(said.caseFile(), said.assessment()).readers()).isEmpty();
+      assertThat(AccessEngine.parties(said.caseFile(), said.assessment()).readers()).isEmpty();
     }
 
     @Test

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.engine.CaseScenario;
-import org.candour.engine.Engine;
 import org.candour.engine.PeopleFixtures;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -138,7 +137,11 @@ class SampleDrawTest {
 
     @Test
     void with_a_review_of_the_kind() {
-      String concept = Engine.figures(story.caseFile(), story.now().instant()).get(0).concept();
+      String concept =
+          new ReviewFiguresCalculator(story.caseFile(), story.now().instant())
+              .all()
+              .get(0)
+              .concept();
       assertTrue(includes(frame("2026-01-01", "2026-12-31", concept), story));
       assertFalse(includes(frame("2026-01-01", "2026-12-31", "another kind"), story));
     }

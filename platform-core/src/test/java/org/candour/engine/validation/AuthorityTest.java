@@ -16,8 +16,8 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.CaseScenario;
-import org.candour.engine.Engine;
 import org.candour.engine.MeetingScenario;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
@@ -126,7 +126,7 @@ class AuthorityTest {
 
     private static List<String> steps(CaseScenario story, PersonId person) {
       return CaseVisibilityFilterTest.steps(
-          Engine.visibleTo(story.caseFile(), story.assessment(), person));
+          AccessEngine.visibleTo(story.caseFile(), story.assessment(), person));
     }
 
     @Test

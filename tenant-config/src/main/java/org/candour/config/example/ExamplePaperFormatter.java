@@ -3,7 +3,7 @@ package org.candour.config.example;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.engine.Engine;
+import org.candour.engine.PaperEngine;
 import org.candour.engine.access.MergedTable;
 
 /**
@@ -22,14 +22,14 @@ record ExamplePaperFormatter(ExampleRun run, Example example) {
   }
 
   private boolean canSee(String paper, String person) {
-    return Engine.paperRestrictions(
+    return PaperEngine.paperRestrictions(
             run.caseFile(), review(), paper, ExamplePeople.person(person), run.now())
         .isEmpty();
   }
 
   /** Returns the steps that the paper is drawn from, each with its agency if it has one. */
   Set<String> sources(String paper) {
-    return Engine.paperSources(run.caseFile(), review(), paper, run.now()).stream()
+    return PaperEngine.paperSources(run.caseFile(), review(), paper, run.now()).stream()
         .map(
             paperSource ->
                 paperSource.step() + paperSource.agency().map(agency -> " " + agency).orElse(""))
@@ -38,7 +38,7 @@ record ExamplePaperFormatter(ExampleRun run, Example example) {
 
   /** Returns the paper's merged entries in order, each as agency and date. */
   String entries(String paper) {
-    return Engine.mergedRows(run.caseFile(), review(), paper, run.now())
+    return PaperEngine.mergedRows(run.caseFile(), review(), paper, run.now())
         .map(MergedTable::lines)
         .orElse(List.of())
         .stream()
@@ -53,7 +53,7 @@ record ExamplePaperFormatter(ExampleRun run, Example example) {
 
   /** Returns the papers that are currently drafts. */
   Set<String> drafts() {
-    return Engine.draftPapers(run.caseFile(), review(), run.now());
+    return PaperEngine.draftPapers(run.caseFile(), review(), run.now());
   }
 
   private String review() {

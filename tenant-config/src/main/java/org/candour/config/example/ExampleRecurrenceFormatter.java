@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.framework.Constitution;
-import org.candour.engine.Engine;
+import org.candour.engine.ScheduleEngine;
 import org.candour.engine.meetings.RecurringObligation;
 
 /** Formats the status of recurring meetings and standing duties in example notation. */
@@ -40,7 +40,7 @@ record ExampleRecurrenceFormatter(ExampleRun run) {
                             .filter(item -> item.lists().stream().anyMatch(this::isCompleted))
                             .map(item -> item.id() + " lists the case")));
     return Stream.concat(
-            Engine.agenda(run.framework(), body, run.today()).stream()
+            ScheduleEngine.agenda(run.framework(), body, run.today()).stream()
                 .map(ExampleRecurrenceFormatter::format),
             others)
         .collect(Collectors.toSet());
@@ -77,13 +77,14 @@ record ExampleRecurrenceFormatter(ExampleRun run) {
     return run.framework().bodies().keySet().stream()
         .flatMap(
             body ->
-                Engine.programme(
+                ScheduleEngine.programme(
                     run.framework(), body, run.dutyHistory(), run.today(), run.calendar())
                     .stream());
   }
 
   private Stream<RecurringObligation> duties() {
-    return Engine.duties(run.framework(), run.dutyHistory(), run.today(), run.calendar()).stream();
+    return ScheduleEngine.duties(run.framework(), run.dutyHistory(), run.today(), run.calendar())
+        .stream();
   }
 
   private static String format(Stream<RecurringObligation> recurringObligations) {

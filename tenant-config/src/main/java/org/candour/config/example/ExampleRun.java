@@ -32,7 +32,9 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.domain.time.WorkingCalendar.MeetingDay;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -108,7 +110,7 @@ final class ExampleRun {
 
   /** Returns the posts that every agency must fill but that are vacant today. */
   List<VacantAgencyPost> vacantPosts() {
-    return Engine.vacantPosts(framework, appointments(), today());
+    return PeopleEngine.vacantPosts(framework, appointments(), today());
   }
 
   Instant now() {
@@ -171,12 +173,12 @@ final class ExampleRun {
 
   /** Returns the case as visible to the person. */
   VisibleCase visibleTo(String personName) {
-    return Engine.visibleTo(caseFile(), status(), ExamplePeople.person(personName));
+    return AccessEngine.visibleTo(caseFile(), status(), ExamplePeople.person(personName));
   }
 
   /** Returns whether the person has access to the case. */
   boolean hasAccess(String personName) {
-    return Engine.checkAccess(caseFile(), status(), ExamplePeople.person(personName)).open();
+    return AccessEngine.checkAccess(caseFile(), status(), ExamplePeople.person(personName)).open();
   }
 
   /**
@@ -292,9 +294,9 @@ final class ExampleRun {
   void declareFor(ExampleAction action, List<PersonId> members) {
     List<JournalEvent> declarations = new ArrayList<>();
     for (PersonId member : members) {
-      if (Engine.mustDeclare(caseFile(), status(), member)) {
+      if (AccessEngine.mustDeclare(caseFile(), status(), member)) {
         Set<String> owed = new HashSet<>();
-        Engine.outstandingDeclarations(caseFile(), status(), member)
+        AccessEngine.outstandingDeclarations(caseFile(), status(), member)
             .forEach(declaration -> owed.add(declaration.id()));
         declarations.add(new AccessEvent.DeclarationsMade(member, owed));
       }

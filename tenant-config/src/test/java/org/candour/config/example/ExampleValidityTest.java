@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import org.candour.application.common.projection.DerivedCase;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -76,9 +77,9 @@ class ExampleValidityTest {
 
     assertThat(end).as(interval).isAfterOrEqualTo(start);
     assertThat(first.advancedTo(end)).as(interval).isEqualTo(last);
-    assertThat(Engine.parties(caseFile, first))
+    assertThat(AccessEngine.parties(caseFile, first))
         .as(interval)
-        .isEqualTo(Engine.parties(caseFile, last));
+        .isEqualTo(AccessEngine.parties(caseFile, last));
     assertThat(new DerivedCase(caseFile, first).progress())
         .as(interval)
         .isEqualTo(new DerivedCase(caseFile, last).progress());

@@ -11,7 +11,7 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.StepDeadline;
@@ -116,7 +116,7 @@ class AgencyReturnTest {
 
   private static String readBy(CaseDriver c, String person) {
     return List.copyOf(
-            Engine.visibleTo(c.caseFile(), c.assessment(), new PersonId(person)).journal())
+            AccessEngine.visibleTo(c.caseFile(), c.assessment(), new PersonId(person)).journal())
         .toString();
   }
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.candour.application.reporting.figures.FullReviews;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.ReportAccess;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.StepStatus.State;
@@ -254,7 +254,7 @@ class DudleyTest {
   }
 
   private VisibleCase seenBy(String person) {
-    return Engine.visibility(path.caseFile(), path.assessment(), new PersonId(person))
+    return AccessEngine.visibility(path.caseFile(), path.assessment(), new PersonId(person))
         .of(path.assessment());
   }
 }

@@ -19,7 +19,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
@@ -53,7 +53,7 @@ class FamilyContactTest {
   }
 
   private VisibleCase seenBy(String person) {
-    return Engine.visibleTo(c.caseFile(), c.assessment(), new PersonId(person));
+    return AccessEngine.visibleTo(c.caseFile(), c.assessment(), new PersonId(person));
   }
 
   @Test
@@ -153,13 +153,15 @@ class FamilyContactTest {
   @Test
   void details_are_for_the_business_unit_and_the_family_contact_only() {
     c.does(details("relative-1", "safety-warning", text("In a refuge.")));
-    assertThat(Engine.checkAccess(c.caseFile(), c.assessment(), new PersonId("officer")).open())
+    assertThat(
+            AccessEngine.checkAccess(c.caseFile(), c.assessment(), new PersonId("officer")).open())
         .isFalse();
 
     c.does(new ContactEvent.FamilyContactNamed(new PersonId("officer")));
 
     assertThat(c.step("lead").state()).isEqualTo(State.MET);
-    assertThat(Engine.checkAccess(c.caseFile(), c.assessment(), new PersonId("officer")).open())
+    assertThat(
+            AccessEngine.checkAccess(c.caseFile(), c.assessment(), new PersonId("officer")).open())
         .isTrue();
     assertThat(
             Stream.of("manager", "officer", "director", "inspector")

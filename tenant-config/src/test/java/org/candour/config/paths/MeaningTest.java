@@ -32,6 +32,7 @@ import org.candour.domain.framework.PolicyMeanings;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -130,7 +131,7 @@ class MeaningTest {
 
   private static Set<String> readBySchool(CaseFile file, Instant now) {
     Assessment whole = Engine.assess(file, now, now);
-    return Engine.visibility(file, whole, new PersonId("teacher"))
+    return AccessEngine.visibility(file, whole, new PersonId("teacher"))
         .of(whole)
         .assessment()
         .facts()

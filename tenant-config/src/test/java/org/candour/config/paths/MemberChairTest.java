@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.candour.config.builder.Author;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessDecision;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +42,7 @@ class MemberChairTest {
   }
 
   private static List<String> reasonsForAccess(CaseDriver driver, String person) {
-    return Engine.checkAccess(driver.caseFile(), driver.assessment(), new PersonId(person))
+    return AccessEngine.checkAccess(driver.caseFile(), driver.assessment(), new PersonId(person))
         .accessReasons()
         .stream()
         .map(AccessDecision.AccessReason::message)

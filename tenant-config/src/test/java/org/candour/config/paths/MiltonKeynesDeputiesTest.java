@@ -8,7 +8,7 @@ import org.candour.config.BundledFrameworks;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.Vacancy;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,8 @@ class MiltonKeynesDeputiesTest {
         BundledFrameworks.framework(partnership, BundledFrameworks.newestVersion(partnership));
 
     List<String> places =
-        Engine.vacancies(framework, new Appointments(List.of()), LocalDate.of(2026, 3, 2)).stream()
+        PeopleEngine.vacancies(framework, new Appointments(List.of()), LocalDate.of(2026, 3, 2))
+            .stream()
             .filter(vacancy -> vacancy.kind() == Vacancy.Kind.DEPUTY)
             .map(vacancy -> vacancy.body() + "/" + vacancy.seat())
             .toList();

@@ -21,7 +21,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.junit.jupiter.api.Test;
@@ -231,7 +231,7 @@ class SeveralSubjectsTest {
             .does(new AgencyEvent.AgenciesNamed(REVIEW, Set.of("force")));
 
     Facts seen =
-        Engine.visibleTo(driver.caseFile(), driver.assessment(), new PersonId("officer"))
+        AccessEngine.visibleTo(driver.caseFile(), driver.assessment(), new PersonId("officer"))
             .assessment()
             .facts();
 

@@ -29,6 +29,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -74,7 +75,7 @@ class StatutoryNoticeTest {
     CaseFile file = fixture.caseFile();
 
     assertThat(tasks(file)).contains(OF_CASE.step()).doesNotContain(OF_REVIEW.step());
-    assertThat(Engine.checkAccess(file, assess(file), officer).open()).isTrue();
+    assertThat(AccessEngine.checkAccess(file, assess(file), officer).open()).isTrue();
     assertThat(nationalDate(record(file, OF_REVIEW, SENT, officer))).contains(NATIONAL_DATE);
     assertThat(fixture.seenBy(officer).tasks())
         .anyMatch(shown -> shown.isToDo(NOW) && shown.task().step().equals(OF_CASE.step()));

@@ -37,7 +37,7 @@ import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.Roster;
 import org.candour.web.CasePageFixture;
 import org.candour.web.PageEvents;
@@ -132,14 +132,14 @@ class PeoplePagesTest {
   }
 
   private static PeopleView view(Framework framework, boolean manages, Optional<Framework> next) {
-    Roster roster = Engine.roster(journal(framework), CasePageFixture.NOW);
+    Roster roster = PeopleEngine.roster(journal(framework), CasePageFixture.NOW);
     return new PeopleView(
         framework,
         TODAY,
         CasePageFixture.NOW,
         roster,
-        Engine.vacancies(framework, roster.appointments(), TODAY),
-        Engine.vacantPosts(framework, roster.appointments(), TODAY),
+        PeopleEngine.vacancies(framework, roster.appointments(), TODAY),
+        PeopleEngine.vacantPosts(framework, roster.appointments(), TODAY),
         Map.of(ANN.value(), NAME, BEN.value(), "Ben Field"),
         manages,
         manages,

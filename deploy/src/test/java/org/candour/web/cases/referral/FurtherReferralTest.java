@@ -46,7 +46,7 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.time.PartialDate;
-import org.candour.engine.Engine;
+import org.candour.engine.PaperEngine;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.contacts.ContactFields;
@@ -222,7 +222,7 @@ class FurtherReferralTest {
             Optional.empty(),
             Optional.empty());
     assertThat(
-            Engine.paperSources(
+            PaperEngine.paperSources(
                     view.history(),
                     review,
                     paper,

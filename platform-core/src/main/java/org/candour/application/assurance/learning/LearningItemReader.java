@@ -24,6 +24,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.ActionImpact;
@@ -67,13 +68,13 @@ record LearningItemReader(RequestContext request) {
   private List<LearningItem> of(CaseRow row, CaseFile file) {
     Assessment whole = Engine.assess(file, request.now(), request.now());
     if (whole.mistake().isPresent()
-        || Engine.access(file).excluded().containsKey(request.person())) {
+        || AccessEngine.access(file).excluded().containsKey(request.person())) {
       return List.of();
     }
     List<LearningItem> items = new ArrayList<>();
-    if (Engine.checkAccess(file, whole, request.person()).open()) {
-      VisibleCase visible = Engine.visibleTo(file, whole, whole, request.person());
-      ActionPlan plan = Engine.visibility(file, whole, request.person()).shareablePlan();
+    if (AccessEngine.checkAccess(file, whole, request.person()).open()) {
+      VisibleCase visible = AccessEngine.visibleTo(file, whole, whole, request.person());
+      ActionPlan plan = AccessEngine.visibility(file, whole, request.person()).shareablePlan();
       items.addAll(
           of(
               row,
@@ -260,7 +261,7 @@ record LearningItemReader(RequestContext request) {
         .flatMap(
             opened ->
                 actions(
-                    Engine.visibleTo(opened.caseFile(), opened.assessment(), request.person())
+                    AccessEngine.visibleTo(opened.caseFile(), opened.assessment(), request.person())
                         .assessment()
                         .plan(),
                     List.of(tracked.action()))

@@ -18,7 +18,7 @@ import org.candour.application.reviews.publication.BulletinContent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.learning.Themes;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.learning.Bulletin;
@@ -54,7 +54,7 @@ final class SharedLearningReader {
             .open(row)
             .map(
                 opened ->
-                    Engine.visibleTo(opened.caseFile(), opened.assessment(), request.person())
+                    AccessEngine.visibleTo(opened.caseFile(), opened.assessment(), request.person())
                         .journal())
             .orElse(Journal.of(List.of())));
   }

@@ -33,7 +33,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.learning.Course;
@@ -105,7 +105,7 @@ record SurveyScheduler(CommandRunner runner, QueryRunner queries, CaseFollowUp f
         due.add(
             new Due(
                 survey,
-                Engine.recipients(
+                PeopleEngine.recipients(
                         loaded.caseFile(), loaded.assessment(), matter, step.step().owner())
                     .stream()
                     .sorted(

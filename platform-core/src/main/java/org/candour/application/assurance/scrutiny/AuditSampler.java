@@ -24,9 +24,11 @@ import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
+import org.candour.engine.cases.ScrutinyValidator;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
 
@@ -161,17 +163,17 @@ public record AuditSampler(RequestContext request) {
   }
 
   private boolean hasAccess(StoredCase file) {
-    return !Engine.access(file.caseFile()).excluded().containsKey(person());
+    return !AccessEngine.access(file.caseFile()).excluded().containsKey(person());
   }
 
   private SampleView.Drawn drawn(StoredCase file, SampleDraw sample) {
-    List<ReviewFigures> reviews = Engine.figures(file.caseFile(), request.now());
+    List<ReviewFigures> reviews = new ReviewFiguresCalculator(file.caseFile(), request.now()).all();
     return new SampleView.Drawn(
         file.reference(),
         sample.number(file.reference()),
         reviews.stream().findFirst().map(ReviewFigures::received),
         reviews.stream().map(ReviewFigures::concept).distinct().toList(),
-        Engine.countScrutinyNotes(file.caseFile()));
+        ScrutinyValidator.countNotes(file.caseFile().journal()));
   }
 
   private SampleView.Row row(JournalEntry entry, SampleDrawn sampleDrawn, boolean disclosed) {

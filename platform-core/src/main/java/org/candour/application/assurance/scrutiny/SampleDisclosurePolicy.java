@@ -8,7 +8,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
 
 /**
@@ -45,6 +45,6 @@ record SampleDisclosurePolicy(PersonId reader, List<CaseFile> excludedCases) {
    */
   private boolean isOutsidePopulation(CaseFile aCase, EntryMetadata drawn) {
     return drawn.by().person().equals(reader)
-        && Engine.accessBefore(aCase, drawn.recorded()).excluded().containsKey(reader);
+        && AccessEngine.accessBefore(aCase, drawn.recorded()).excluded().containsKey(reader);
   }
 }

@@ -20,7 +20,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -63,7 +63,7 @@ record SampledCase(
   }
 
   boolean isBlind() {
-    return Engine.access(loaded.caseFile()).blind().containsKey(request.person());
+    return AccessEngine.access(loaded.caseFile()).blind().containsKey(request.person());
   }
 
   /** Whether the auditor has submitted an audit of it, and so knows its outcome. */

@@ -43,6 +43,7 @@ import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.ReviewFigures;
+import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -311,17 +312,18 @@ final class WorksheetBuilder {
     if (lines.isEmpty()) {
       lines.add(new Section.Line("", "This was not decided at a recorded meeting."));
     }
-    Engine.figures(sampled.loaded().caseFile(), request.now()).stream()
-        .filter(
-            figures ->
-                figures.review().equals(review.review())
-                    && figures.count(ReviewFigures.Concern.INQUORATE) > 0)
-        .forEach(
-            figures ->
-                lines.add(
-                    new Section.Line(
-                        "Decisions set aside as inquorate",
-                        Integer.toString(figures.count(ReviewFigures.Concern.INQUORATE)))));
+    new ReviewFiguresCalculator(sampled.loaded().caseFile(), request.now())
+        .all().stream()
+            .filter(
+                figures ->
+                    figures.review().equals(review.review())
+                        && figures.count(ReviewFigures.Concern.INQUORATE) > 0)
+            .forEach(
+                figures ->
+                    lines.add(
+                        new Section.Line(
+                            "Decisions set aside as inquorate",
+                            Integer.toString(figures.count(ReviewFigures.Concern.INQUORATE)))));
     return lines;
   }
 

@@ -24,7 +24,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.text.NameComparator;
@@ -109,7 +109,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
       return;
     }
     LoadedCase file = context().load(row.get().id());
-    if (!Engine.access(file.caseFile()).waiting().containsKey(person)) {
+    if (!AccessEngine.access(file.caseFile()).waiting().containsKey(person)) {
       cases.appendIfAccepted(
           row.get(),
           file.journal(),
@@ -123,8 +123,10 @@ record AccessCommandHandler(CaseCommandHandler cases) {
    */
   Optional<AccessView> view(RequestContext.OpenedCase opened) {
     PersonId person = context().person();
-    boolean answers = Engine.decidesAccessRequests(opened.caseFile(), opened.assessment(), person);
-    boolean declares = Engine.canDeclareConflicts(opened.caseFile(), opened.assessment(), person);
+    boolean answers =
+        AccessEngine.decidesAccessRequests(opened.caseFile(), opened.assessment(), person);
+    boolean declares =
+        AccessEngine.canDeclareConflicts(opened.caseFile(), opened.assessment(), person);
     List<AccessView.AgencyRepresentatives> agencies =
         new AgencyRepresentativeViewBuilder(context().request(), opened).namedBy(person);
     boolean managesAccess =
@@ -132,7 +134,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
     if ((!managesAccess && agencies.isEmpty()) || !opened.undeclared().isEmpty()) {
       return Optional.empty();
     }
-    AccessRecord record = Engine.access(opened.caseFile());
+    AccessRecord record = AccessEngine.access(opened.caseFile());
     String reference = opened.row().reference();
     return Optional.of(
         new AccessView(
@@ -144,7 +146,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
             managesAccess ? excluded(opened, record) : List.of(),
             managesAccess ? new TreeMap<>(context().data().names()) : Map.of(),
             answers,
-            Engine.jointAccessBody(opened.caseFile(), opened.assessment(), person)
+            AccessEngine.jointAccessBody(opened.caseFile(), opened.assessment(), person)
                 .map(Owner::displayText),
             declares,
             JournalWriter.tag(opened.journal().head()).hex()));
@@ -212,7 +214,8 @@ record AccessCommandHandler(CaseCommandHandler cases) {
 
   private Optional<AccessView.Reader> reader(
       RequestContext.OpenedCase opened, AccessRecord record, PersonId person) {
-    AccessDecision access = Engine.checkAccess(opened.caseFile(), opened.assessment(), person);
+    AccessDecision access =
+        AccessEngine.checkAccess(opened.caseFile(), opened.assessment(), person);
     return access.open()
         ? Optional.of(
             new AccessView.Reader(

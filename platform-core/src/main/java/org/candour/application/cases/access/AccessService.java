@@ -15,7 +15,7 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.CaseVisibilityFilter;
 
 /** Views and changes who has access to a case. Only the view discloses case content. */
@@ -140,7 +140,7 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
         reference,
         (request, opened) -> {
           CaseVisibilityFilter visibility =
-              Engine.visibility(opened.caseFile(), opened.assessment(), request.person());
+              AccessEngine.visibility(opened.caseFile(), opened.assessment(), request.person());
           return Optional.of(
               new Briefing(visibility.namesForDeclaration(), visibility.onlySuppliesInformation()));
         });

@@ -15,7 +15,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.PersonRow;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessRules;
 import org.candour.engine.access.Parties;
 import org.candour.engine.participants.AccessManagementRights;
@@ -68,7 +68,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
   }
 
   private List<AgencyRepresentatives> toViews(Set<String> agencies, boolean proposes) {
-    Parties parties = Engine.parties(opened.caseFile(), opened.assessment());
+    Parties parties = AccessEngine.parties(opened.caseFile(), opened.assessment());
     Optional<RecentContactFinder> recentContacts =
         Optional.of(new RecentContactFinder(request)).filter(contacts -> proposes);
     return agencies.stream()
@@ -79,7 +79,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
 
   private AgencyRepresentatives of(
       String agency, Parties parties, Optional<RecentContactFinder> recentContacts) {
-    AccessRecord record = Engine.access(opened.caseFile());
+    AccessRecord record = AccessEngine.access(opened.caseFile());
     Representatives part = record.representativesOf(agency);
     List<PersonId> people = peopleOf(agency);
     List<PersonId> free =
@@ -126,7 +126,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
   }
 
   private Set<String> partyCodes(PersonId person) {
-    return Engine.accessProfile(
+    return AccessEngine.accessProfile(
             request.data().history(), request.data().appointments(), person, request.now())
         .parties();
   }

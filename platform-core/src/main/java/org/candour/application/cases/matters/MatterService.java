@@ -29,6 +29,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
@@ -93,8 +94,8 @@ public record MatterService(CaseService cases, QueryRunner queries) {
     for (StoredCase stored : request.data().cases().inBatches(rows)) {
       CaseFile file = stored.caseFile();
       Assessment whole = Engine.assess(file, request.now(), request.now());
-      if (Engine.checkAccess(file, whole, request.person()).open()) {
-        VisibleCase visible = Engine.visibleTo(file, whole, whole, request.person());
+      if (AccessEngine.checkAccess(file, whole, request.person()).open()) {
+        VisibleCase visible = AccessEngine.visibleTo(file, whole, whole, request.person());
         MatterView.of(
                 visible.assessment(),
                 visible.journal(),

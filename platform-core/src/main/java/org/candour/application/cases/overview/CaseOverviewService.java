@@ -22,7 +22,7 @@ import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.StepStatus;
 
 /** Reads what a case's Overview and History tabs show, each in one transaction. */
@@ -125,7 +125,7 @@ public record CaseOverviewService(QueryRunner queries) {
                         step.state() == StepStatus.State.OPEN
                             || step.state() == StepStatus.State.MET);
     return shown
-            && Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
+            && AccessEngine.visibility(opened.caseFile(), opened.assessment(), request.person())
                 .handlesContacts()
         ? Optional.of(ContactsView.of(view, opened.caseFile(), List.of()))
         : Optional.empty();

@@ -14,7 +14,7 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.CaseFile;
@@ -33,13 +33,14 @@ final class RespondentFinder {
     this.request = request;
     this.loaded = request.load(row);
     this.authority = request.authority();
-    this.access = Engine.accessChecker(loaded.caseFile(), loaded.assessment());
+    this.access = AccessEngine.accessChecker(loaded.caseFile(), loaded.assessment());
     this.contacts = new AgencyContacts(request);
   }
 
   /** The business unit, the scrutineer and an independent chair never owe a return. */
   Respondents of(String agency) {
-    Optional<PersonId> lead = Engine.access(loaded.caseFile()).representativesOf(agency).contact();
+    Optional<PersonId> lead =
+        AccessEngine.access(loaded.caseFile()).representativesOf(agency).contact();
     AccessRules rules = new AccessRules(loaded.caseFile(), loaded.assessment());
     List<OrganisationContact> all = contacts.of(agency);
     return new Respondents(
@@ -85,6 +86,6 @@ final class RespondentFinder {
   }
 
   private boolean hasAccess(CaseFile caseFile, PersonId person) {
-    return Engine.checkAccess(caseFile, loaded.assessment(), person).open();
+    return AccessEngine.checkAccess(caseFile, loaded.assessment(), person).open();
   }
 }

@@ -28,7 +28,7 @@ import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.KnownEntry;
@@ -209,7 +209,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
           Reason.integrity(
               "person", "The business unit and the scrutineer cannot write an agency’s return."));
     }
-    if (!Engine.access(opened.caseFile())
+    if (!AccessEngine.access(opened.caseFile())
         .representativesOf(command.agency())
         .contact()
         .equals(Optional.of(contact.person()))) {

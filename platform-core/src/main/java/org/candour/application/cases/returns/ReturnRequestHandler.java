@@ -34,7 +34,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessRecord;
@@ -173,7 +173,7 @@ final class ReturnRequestHandler {
     enrolled.stream()
         .filter(contact -> !contact.invited())
         .forEach(contact -> contacts.put(contact.agency(), contact.person()));
-    AccessRecord access = Engine.access(open().caseFile());
+    AccessRecord access = AccessEngine.access(open().caseFile());
     List<JournalEvent> events = new ArrayList<>();
     contacts.forEach(
         (agency, person) -> {

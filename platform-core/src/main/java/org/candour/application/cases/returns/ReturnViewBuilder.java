@@ -16,7 +16,7 @@ import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -142,7 +142,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private Optional<String> requestMessage(ReturnLocator locator) {
-    return Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
+    return AccessEngine.visibility(opened.caseFile(), opened.assessment(), request.person())
         .withoutRestricted()
         .asOf(request.now())
         .active(AgenciesAsked.class)

@@ -25,7 +25,7 @@ import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.RestrictedWords;
 import org.jspecify.annotations.Nullable;
@@ -200,10 +200,11 @@ public final class DisclosureCheck {
         row.id(),
         id -> {
           LoadedCase loaded = request.load(row);
-          if (!Engine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open()) {
+          if (!AccessEngine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open()) {
             return CaseIdentifiers.none();
           }
-          VisibleCase visible = Engine.visibleTo(loaded.caseFile(), loaded.assessment(), person);
+          VisibleCase visible =
+              AccessEngine.visibleTo(loaded.caseFile(), loaded.assessment(), person);
           CaseIdentifiers known = request.data().cases().identifiersIn(row, visible.journal());
           for (Facts subject : visible.assessment().facts().bySubject().values()) {
             known = known.with(subject);

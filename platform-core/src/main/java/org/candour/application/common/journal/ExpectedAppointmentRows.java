@@ -10,7 +10,7 @@ import org.candour.application.common.store.StoredEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.Roster;
 
@@ -36,7 +36,7 @@ public final class ExpectedAppointmentRows {
   }
 
   private static Roster roster(PartnershipId partnership, List<StoredEntry> journal) {
-    return Engine.roster(
+    return PeopleEngine.roster(
         JournalReader.read(JournalSubject.ofPartnership(partnership.value()), journal, List.of()),
         Instant.MAX);
   }

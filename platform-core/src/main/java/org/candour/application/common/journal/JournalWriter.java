@@ -29,7 +29,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.Parties;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.WorkListItem;
@@ -142,9 +142,9 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
   /** Derives a case's rows in the projections, none of which depends on its reference. */
   public static CaseProjection project(DerivedCase derived) {
     CaseFile caseFile = derived.caseFile();
-    Parties parties = Engine.parties(caseFile, derived.assessment());
+    Parties parties = AccessEngine.parties(caseFile, derived.assessment());
     return new CaseProjection(
-        CaseAccessProjection.of(parties, Engine.access(caseFile), caseFile.journal()),
+        CaseAccessProjection.of(parties, AccessEngine.access(caseFile), caseFile.journal()),
         due(derived.assessment()),
         derived.progress(),
         new ListingProjector(caseFile, derived.assessment()).project(parties));

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.candour.application.common.store.CaseListing;
 import org.candour.application.common.store.ReviewerWork;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.Parties;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -25,7 +25,7 @@ public record ListingProjector(CaseFile caseFile, Assessment assessment) {
       }
     }
     return new CaseListing(
-        Engine.accessSnapshot(caseFile, assessment, parties),
+        AccessEngine.accessSnapshot(caseFile, assessment, parties),
         reviewers,
         Map.of(),
         ProjectionExpiry.of(caseFile, assessment));

@@ -14,7 +14,7 @@ import org.candour.application.common.store.CaseListing;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ListingRepository;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.access.AccessSnapshot;
 import org.candour.engine.assessment.Assessment;
@@ -59,7 +59,8 @@ public record CaseListings(RequestContext request) {
       CaseFile caseFile = cases.get(i).caseFile();
       Assessment assessment = cases.get(i).assessment(request.now());
       CaseListing listing =
-          new ListingProjector(caseFile, assessment).project(Engine.parties(caseFile, assessment));
+          new ListingProjector(caseFile, assessment)
+              .project(AccessEngine.parties(caseFile, assessment));
       listed.put(missing.get(i).id(), new Listed(missing.get(i), listing, false));
     }
     return listed;

@@ -6,7 +6,7 @@ import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.PartnershipData.StoredJournal;
 import org.candour.application.common.store.StoredValue;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -47,6 +47,6 @@ public final class LoadedCase {
         person,
         AccessDecision.class,
         assessment.about(),
-        () -> Engine.checkAccess(caseFile(), assessment, person));
+        () -> AccessEngine.checkAccess(caseFile(), assessment, person));
   }
 }

@@ -37,7 +37,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.domain.time.WorkingCalendar.MeetingDay;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -183,7 +183,8 @@ public final class PartnershipData {
   /** Returns a person's access profile, which every list of a page needs again. */
   AccessProfile accessProfile(PersonId person, Instant now) {
     return profiles.computeIfAbsent(
-        List.of(person, now), key -> Engine.accessProfile(history, appointments, person, now));
+        List.of(person, now),
+        key -> AccessEngine.accessProfile(history, appointments, person, now));
   }
 
   /** Returns whether the partnership is closed, and so read-only. */
@@ -359,7 +360,7 @@ public final class PartnershipData {
         assessment.reviews().stream()
             .collect(Collectors.toMap(r -> r.review(), r -> r.type().id())),
         at -> AccessRecord.of(file.caseFile().journal().asOf(at)).excluded().keySet(),
-        person -> Engine.mustDeclare(file.caseFile(), assessment, person),
+        person -> AccessEngine.mustDeclare(file.caseFile(), assessment, person),
         (item, starts) ->
             assessment.leftAgenda(item.review(), item.item(), starts, file.caseFile().journal()));
   }

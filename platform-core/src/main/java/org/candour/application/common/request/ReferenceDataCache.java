@@ -33,7 +33,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.InvitedPerson;
@@ -143,7 +143,8 @@ public class ReferenceDataCache {
             JournalSubject.ofPartnership(partnership.value()),
             Ids.ofPartnership(partnership),
             tx.journals());
-    return Engine.roster(JournalReader.withPersonalValues(sealed.entries(), List.of()), Instant.MAX)
+    return PeopleEngine.roster(
+            JournalReader.withPersonalValues(sealed.entries(), List.of()), Instant.MAX)
         .held()
         .stream()
         .filter(status -> status.awaitsAcceptance() && !status.withdrawn())

@@ -19,7 +19,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
@@ -176,7 +176,7 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
                 file.caseFile(),
                 file.assessment(),
                 access,
-                Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person())))
+                AccessEngine.outstandingDeclarations(file.caseFile(), file.assessment(), person())))
         : Optional.empty();
   }
 
@@ -190,20 +190,20 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
   public boolean reads(String caseId, String review) {
     LoadedCase file = data.cases().load(caseId, now);
     return hasAccess(caseId)
-        && Engine.visibility(file.caseFile(), file.assessment(), person()).reads(review);
+        && AccessEngine.visibility(file.caseFile(), file.assessment(), person()).reads(review);
   }
 
   /** Returns whether the caller has a conflict of interest in the case. */
   public boolean isExcluded(String caseId) {
     LoadedCase file = data.cases().load(caseId, now);
-    return Engine.access(file.caseFile()).excluded().containsKey(person());
+    return AccessEngine.access(file.caseFile()).excluded().containsKey(person());
   }
 
   /** Whether they read an agenda item's review in full, or receive its report. */
   public boolean considers(MeetingStatus.ItemStanding item) {
     LoadedCase file = data.cases().load(item.caseId(), now);
     return hasAccess(item.caseId())
-        && Engine.visibility(file.caseFile(), file.assessment(), person())
+        && AccessEngine.visibility(file.caseFile(), file.assessment(), person())
             .considers(item.review(), item.step());
   }
 }

@@ -6,7 +6,7 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.RestrictedWords;
 
@@ -33,7 +33,9 @@ enum RestrictedMinutes {
     }
     RestrictedWords sentences = all.withoutAddresses();
     RestrictedWords fromReader =
-        Engine.visibility(loaded.caseFile(), loaded.assessment(), reader).restricted().words();
+        AccessEngine.visibility(loaded.caseFile(), loaded.assessment(), reader)
+            .restricted()
+            .words();
     RestrictedWords hidden =
         this == WITHHELD ? RestrictedWords.union(Stream.of(sentences, fromReader)) : fromReader;
     UnaryOperator<String> shown = text -> sentences.labelIn(hidden.withholdFrom(text));

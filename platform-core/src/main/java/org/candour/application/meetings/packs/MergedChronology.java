@@ -22,7 +22,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.time.EventTime;
-import org.candour.engine.Engine;
+import org.candour.engine.PaperEngine;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
@@ -72,7 +72,7 @@ record MergedChronology(PackReviewSnapshot of) {
         of.view().history().stream()
             .filter(entry -> !of.takenBack().contains(entry.sequence()))
             .toList();
-    return Engine.mergedRows(
+    return PaperEngine.mergedRows(
             activeEntries, of.review(), paper.paper(), of.made(), of.view().seenSubjects())
         .filter(merged -> !merged.lines().isEmpty())
         .map(merged -> part(paper.paper().id(), paper.paper().name(), from, lines(merged)));

@@ -12,7 +12,7 @@ import org.candour.application.cases.files.FileView;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.pathway.Paper;
-import org.candour.engine.Engine;
+import org.candour.engine.PaperEngine;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
@@ -63,7 +63,7 @@ record PackReviewSnapshot(
   }
 
   List<PaperSource> sources(Paper paper) {
-    return Engine.paperSources(
+    return PaperEngine.paperSources(
         view.history(), review, paper, made, view.seenSubjects(), view.frameworks());
   }
 

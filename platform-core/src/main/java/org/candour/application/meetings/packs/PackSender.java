@@ -31,6 +31,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.BodyFile;
@@ -293,7 +294,8 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
 
   private boolean reads(PersonId person, MeetingStatus.ItemStanding item) {
     LoadedCase loaded = request.load(item.caseId());
-    return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open()
-        && Engine.visibility(loaded.caseFile(), loaded.assessment(), person).reads(item.review());
+    return AccessEngine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open()
+        && AccessEngine.visibility(loaded.caseFile(), loaded.assessment(), person)
+            .reads(item.review());
   }
 }

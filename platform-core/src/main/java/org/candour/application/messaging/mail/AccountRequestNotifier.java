@@ -8,7 +8,7 @@ import java.util.Set;
 import org.candour.application.common.store.Ids;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.Roster;
 
@@ -114,7 +114,8 @@ public record AccountRequestNotifier(MailEnqueuer context) {
   private boolean hasAccountToDecide(PersonId recipient) {
     JournalSubject partnership = JournalSubject.ofPartnership(context.partnership().value());
     Roster roster =
-        Engine.roster(context.data().journal(partnership, journalId()).entries(), Instant.MAX);
+        PeopleEngine.roster(
+            context.data().journal(partnership, journalId()).entries(), Instant.MAX);
     return context.authority().isBusinessUnit(recipient) && !roster.pendingAccounts().isEmpty();
   }
 

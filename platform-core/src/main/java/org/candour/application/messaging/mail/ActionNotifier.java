@@ -11,7 +11,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
@@ -73,7 +73,7 @@ public record ActionNotifier(
             .filter(person -> !person.equals(commandContext.person()))
             .filter(
                 person -> {
-                  boolean opens = Engine.checkAccess(caseFile, after, person).open();
+                  boolean opens = AccessEngine.checkAccess(caseFile, after, person).open();
                   return owners.isAssignedTo(person, action, opens)
                       || (opens
                           && context.isFor(
@@ -82,7 +82,7 @@ public record ActionNotifier(
                                   owners.isAssignedTo(
                                       personId,
                                       action,
-                                      Engine.checkAccess(caseFile, after, personId).open())));
+                                      AccessEngine.checkAccess(caseFile, after, personId).open())));
                 })
             .sorted(Comparator.comparing(PersonId::value))
             .toList();

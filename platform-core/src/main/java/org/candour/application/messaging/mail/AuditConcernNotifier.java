@@ -9,7 +9,7 @@ import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.audit.Audit;
@@ -41,7 +41,7 @@ final class AuditConcernNotifier {
                             person,
                             lead ->
                                 Audit.isLead(lead, type, context.caller().framework(), authority)))
-                .filter(person -> Engine.checkAccess(caseFile, after, person).open())
+                .filter(person -> AccessEngine.checkAccess(caseFile, after, person).open())
                 .sorted(Comparator.comparing(PersonId::value))
                 .toList(),
             caseId,
@@ -56,7 +56,7 @@ final class AuditConcernNotifier {
 
   /** Returns empty if the recipient has lost access. */
   static Optional<MailItem> render(OutboxRow row, String reference, LoadedCase loaded) {
-    return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), row.person()).open()
+    return AccessEngine.checkAccess(loaded.caseFile(), loaded.assessment(), row.person()).open()
         ? Optional.of(
             MailItem.of(
                 MailKind.YOURS,

@@ -14,7 +14,7 @@ import org.candour.application.common.store.admin.PersonLinkRow;
 import org.candour.application.common.store.admin.ProvisioningRepository;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.tasks.Task;
 
@@ -120,7 +120,7 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
   Optional<InvitedPerson> invited(PersonId person) {
     PartnershipData.StoredJournal journal = context.data().ownJournal();
     return new InvitationExpiry(context.partnership(), context.tx())
-        .applyTo(Engine.roster(journal.entries(), Instant.MAX))
+        .applyTo(PeopleEngine.roster(journal.entries(), Instant.MAX))
         .invitation(person);
   }
 }

@@ -13,7 +13,7 @@ import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.journal.AgencyEvent;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.tasks.CaseTasks;
@@ -104,7 +104,7 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
             new Appointments(
                 Stream.concat(now.appointments().all().stream(), reserved.stream()).toList()));
     return new CaseTasks(joined, loaded.assessment()).isFor(task, invitee.person())
-        && Engine.checkAccess(joined, loaded.assessment(), invitee.person()).open();
+        && AccessEngine.checkAccess(joined, loaded.assessment(), invitee.person()).open();
   }
 
   private boolean wasChased(CaseFile caseFile, Task task) {

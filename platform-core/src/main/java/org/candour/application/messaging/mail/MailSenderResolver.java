@@ -18,7 +18,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.people.InvitedPerson;
 
@@ -40,7 +40,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
       CaseRow caseRow = cases.get(row.subject());
       if (caseRow != null) {
         CaseFile caseFile = data.cases().file(caseRow);
-        members.removeAll(Engine.access(caseFile).excluded().keySet());
+        members.removeAll(AccessEngine.access(caseFile).excluded().keySet());
         entries.addAll(caseFile.journal());
       } else if (MailKind.of(row.kind()) == MailKind.INVITED) {
         JournalSubject partnership = JournalSubject.ofPartnership(context.partnership().value());

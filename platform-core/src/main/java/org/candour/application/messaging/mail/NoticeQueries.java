@@ -15,7 +15,8 @@ import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -81,7 +82,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
   /** Returns the notices that the caller is responsible for sending, in policy order. */
   public List<NoticeView> all() {
     Set<AssignedTask> assigned =
-        Engine.assignedTasks(opened.caseFile(), opened.assessment(), request.person());
+        PeopleEngine.assignedTasks(opened.caseFile(), opened.assessment(), request.person());
     return opened.undeclared().isEmpty()
         ? opened.assessment().all().stream()
             .flatMap(review -> review.steps().stream().flatMap(step -> of(review, step).stream()))
@@ -150,7 +151,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
 
   private boolean lacksAccess(PersonId person) {
     return !person.equals(PersonId.REFERRER)
-        && !Engine.checkAccess(opened.caseFile(), opened.assessment(), person).open();
+        && !AccessEngine.checkAccess(opened.caseFile(), opened.assessment(), person).open();
   }
 
   private Optional<NoticeView.Notified> alreadyNotified(

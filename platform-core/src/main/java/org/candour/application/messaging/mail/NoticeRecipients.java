@@ -13,7 +13,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
@@ -50,13 +50,13 @@ public record NoticeRecipients(
     Set<PersonId> without = new TreeSet<>(byId);
     List<String> others = new ArrayList<>();
     for (Owner owner : duty.recipients()) {
-      Engine.recipients(caseFile, assessment, review, owner).stream()
+      PeopleEngine.recipients(caseFile, assessment, review, owner).stream()
           .filter(person -> !alreadyNotified.contains(person))
           .forEach(person -> (reached.contains(person) ? to : without).add(person));
       if (new ReferrerNoticeNotifier(context)
           .address(caseFile, assessment, review, owner)
           .isEmpty()) {
-        others.addAll(Engine.unreachableRecipients(caseFile, assessment, review, owner));
+        others.addAll(PeopleEngine.unreachableRecipients(caseFile, assessment, review, owner));
       } else if (!alreadyNotified.contains(PersonId.REFERRER)) {
         to.add(PersonId.REFERRER);
       }

@@ -11,7 +11,8 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.CaseFile;
@@ -28,7 +29,7 @@ import org.candour.engine.validation.Authority;
 record PolicyRecipientMailRenderer(
     Instant now, MailSender sender, OutboxRow row, String reference, LoadedCase loaded) {
   Optional<MailItem> render() {
-    if (Engine.access(loaded.caseFile()).excluded().containsKey(row.person())) {
+    if (AccessEngine.access(loaded.caseFile()).excluded().containsKey(row.person())) {
       return Optional.empty();
     }
     Optional<MailItem> item =
@@ -41,7 +42,8 @@ record PolicyRecipientMailRenderer(
   }
 
   private boolean mustDeclare() {
-    return !Engine.outstandingDeclarations(loaded.caseFile(), loaded.assessment(), row.person())
+    return !AccessEngine.outstandingDeclarations(
+            loaded.caseFile(), loaded.assessment(), row.person())
         .isEmpty();
   }
 
@@ -82,7 +84,7 @@ record PolicyRecipientMailRenderer(
         && duty.recipients().stream()
             .anyMatch(
                 owner ->
-                    Engine.recipients(loaded.caseFile(), loaded.assessment(), review, owner)
+                    PeopleEngine.recipients(loaded.caseFile(), loaded.assessment(), review, owner)
                         .contains(row.person()));
   }
 

@@ -14,7 +14,8 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
@@ -55,13 +56,13 @@ record ReferrerNoticeNotifier(MailEnqueuer context) {
   /** Empty also if the address is that of someone with a conflict of interest in the case. */
   Optional<String> address(
       CaseFile caseFile, Assessment assessment, ReviewStatus review, Owner recipient) {
-    return Engine.referrerAddress(caseFile, assessment, review, recipient)
+    return PeopleEngine.referrerAddress(caseFile, assessment, review, recipient)
         .filter(
             address ->
                 !SandboxId.isSandbox(context.partnership()) && WorkEmailAddress.isValid(address))
         .filter(
             address ->
-                Engine.access(caseFile).excluded().keySet().stream()
+                AccessEngine.access(caseFile).excluded().keySet().stream()
                     .flatMap(
                         person -> Stream.ofNullable(context.data().contacts().people().get(person)))
                     .flatMap(person -> person.address().stream())

@@ -21,7 +21,7 @@ import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.AgencyReturn;
@@ -128,7 +128,8 @@ public final class ReturnNotifier {
       CommandContext context, UpdatedCase update, JournalEntry entry) {
     CaseFile caseFile = context.data().asCaseFile(update.caseId(), update.journal());
     CaseTasks tasks = new CaseTasks(caseFile, update.after());
-    Function<PersonId, AccessDecision> access = Engine.accessChecker(caseFile, update.after());
+    Function<PersonId, AccessDecision> access =
+        AccessEngine.accessChecker(caseFile, update.after());
     List<PersonId> unit = List.copyOf(context.authority().businessUnitMembers());
     List<PersonId> owners =
         ReturnProposal.pendingIn(update.after(), caseFile.journal()).stream()

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.store.learning.SurveyRepository;
 import org.candour.domain.learning.SurveyAudience;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.assessment.ReviewStatus;
 
 /** Tells the owner of a survey's step that enough people have replied for results to be shown. */
@@ -21,7 +21,8 @@ public final class SurveyResultsNotifier {
             .filter(step -> step.items().survey().equals(Optional.of(survey.audience())))
             .flatMap(
                 step ->
-                    Engine.recipients(loaded.caseFile(), loaded.assessment(), review, step.owner())
+                    PeopleEngine.recipients(
+                        loaded.caseFile(), loaded.assessment(), review, step.owner())
                         .stream())
             .toList(),
         MailKind.YOURS,

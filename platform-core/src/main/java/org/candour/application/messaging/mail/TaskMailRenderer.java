@@ -13,7 +13,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
@@ -91,7 +91,8 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
       ReviewStepKey step,
       Predicate<PersonId> isOwner,
       MailItem item) {
-    VisibleCase visible = Engine.visibleTo(loaded.caseFile(), loaded.assessment(), row.person());
+    VisibleCase visible =
+        AccessEngine.visibleTo(loaded.caseFile(), loaded.assessment(), row.person());
     boolean mustDeclare = !visible.toDeclare().isEmpty();
     boolean seen = visible.assessment().step(step.review(), step.step()).isPresent();
     if (!context.isFor(row.person(), isOwner) || !(mustDeclare || seen)) {
@@ -192,7 +193,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
     CaseFile caseFile = loaded.caseFile();
     ActionOwners owners = ActionOwners.of(caseFile, authority(caseFile));
     Predicate<PersonId> hasAccess =
-        person -> Engine.checkAccess(caseFile, loaded.assessment(), person).open();
+        person -> AccessEngine.checkAccess(caseFile, loaded.assessment(), person).open();
     String number = ActionNotifier.number(row.about());
     Optional<ActionStatus> found =
         loaded.assessment().plan().action(ActionNotifier.action(row.about()));

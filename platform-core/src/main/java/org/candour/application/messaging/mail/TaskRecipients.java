@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.application.common.request.CommandContext;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -34,7 +34,7 @@ public final class TaskRecipients {
     this.context = context;
     this.caseFile = caseFile;
     this.assessment = assessment;
-    this.access = Engine.accessChecker(caseFile, assessment);
+    this.access = AccessEngine.accessChecker(caseFile, assessment);
   }
 
   /** A task on a document is personal, so it does not go to a covering colleague. */

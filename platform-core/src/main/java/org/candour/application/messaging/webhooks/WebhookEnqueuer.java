@@ -12,7 +12,7 @@ import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.domain.journal.ChangeKind;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 
@@ -41,11 +41,11 @@ public record WebhookEnqueuer(
   }
 
   private Stream<OutboxRow> rows(WebhookRow webhookRow, List<JournalEntry> entries) {
-    if (!Engine.checkAccess(caseFile, after, webhookRow.person()).open()) {
+    if (!AccessEngine.checkAccess(caseFile, after, webhookRow.person()).open()) {
       return Stream.empty();
     }
     Set<Long> seen =
-        Engine.visibleTo(caseFile, after, webhookRow.person()).journal().stream()
+        AccessEngine.visibleTo(caseFile, after, webhookRow.person()).journal().stream()
             .map(JournalEntry::sequence)
             .collect(Collectors.toSet());
     List<JournalEntry> visible =

@@ -21,7 +21,7 @@ import org.candour.application.messaging.mail.OutboxDelivery;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 
 /**
  * Supplies due webhook messages from the outbox to the delivery job, one at a time. Each is claimed
@@ -161,7 +161,7 @@ public class WebhookOutbox {
             .map(found -> data.cases().load(found, now))
             .filter(
                 found ->
-                    Engine.checkAccess(found.caseFile(), found.assessment(), webhook.person())
+                    AccessEngine.checkAccess(found.caseFile(), found.assessment(), webhook.person())
                         .open());
     return file.stream()
         .flatMap(found -> found.journal().entries().stream())

@@ -23,6 +23,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
+import org.candour.engine.ScheduleEngine;
 import org.candour.engine.calendar.Closure;
 import org.candour.engine.calendar.Closures;
 import org.candour.engine.validation.Proposal;
@@ -38,7 +39,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
         request ->
             view(
                 request,
-                Engine.closures(partnershipJournal(request).journal().entries()),
+                ScheduleEngine.closures(partnershipJournal(request).journal().entries()),
                 request.data().calendar()));
   }
 
@@ -127,7 +128,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
     return queries.find(
         user,
         request ->
-            Engine.closures(partnershipJournal(request).journal().entries())
+            ScheduleEngine.closures(partnershipJournal(request).journal().entries())
                 .at(sequence)
                 .filter(
                     closure ->
@@ -163,7 +164,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
             context, before, List.of(toEvent(context.request(), command, before)));
     WorkingCalendar calendar =
         new CalendarVersionBuilder(context.request()).applyChanges(before, after);
-    return view(context.request(), Engine.closures(after.entries()), calendar);
+    return view(context.request(), ScheduleEngine.closures(after.entries()), calendar);
   }
 
   private static JournalEvent toEvent(
@@ -173,7 +174,7 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
     }
     if (command instanceof CalendarCommand.ReopenDays openDays) {
       boolean clears =
-          Engine.closures(journal.entries())
+          ScheduleEngine.closures(journal.entries())
               .at(openDays.sequence())
               .filter(closure -> request.caller().canManageCalendar() && closure.counts())
               .map(

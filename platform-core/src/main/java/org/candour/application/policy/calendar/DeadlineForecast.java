@@ -7,7 +7,8 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.time.WorkingCalendar;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
+import org.candour.engine.ScheduleEngine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.calendar.MovedDate;
 import org.candour.engine.calendar.MovedDates;
@@ -39,7 +40,8 @@ record DeadlineForecast(
     List<CaseRow> rows = after(request, "");
     while (!rows.isEmpty()) {
       for (StoredCase storedCase : request.data().cases().inBatches(rows)) {
-        MovedDates dates = Engine.movedDates(storedCase.caseFile(), calendar, request.now());
+        MovedDates dates =
+            ScheduleEngine.movedDates(storedCase.caseFile(), calendar, request.now());
         clears |= dates.all().stream().anyMatch(DeadlineForecast::clears);
         if (hasAccess(request, storedCase.caseFile())) {
           cases++;
@@ -72,7 +74,7 @@ record DeadlineForecast(
 
   /** Only the business unit calls this, so only a conflict of interest can deny access. */
   private static boolean hasAccess(RequestContext request, CaseFile caseFile) {
-    return !Engine.access(caseFile).excluded().containsKey(request.person());
+    return !AccessEngine.access(caseFile).excluded().containsKey(request.person());
   }
 
   private static boolean clears(MovedDate date) {

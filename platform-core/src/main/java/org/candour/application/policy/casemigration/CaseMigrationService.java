@@ -24,7 +24,7 @@ import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.engine.Engine;
+import org.candour.engine.casemigration.CaseMigration;
 import org.candour.engine.dryrun.VersionTrial;
 
 /**
@@ -256,7 +256,7 @@ public record CaseMigrationService(
                   "The move would now change this case in a way that the check did not show.")
               .withRemedy("Check the live cases again."));
     }
-    handler.append(opened, Engine.migrationEvent(opened.caseFile(), opened.assessment(), to));
+    handler.append(opened, new CaseMigration(opened.caseFile(), opened.assessment(), to).entry());
     return new CommandRunner.Written<>(row.reference(), row.reference());
   }
 

@@ -50,7 +50,7 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.retention.MeetingRecords;
@@ -314,7 +314,7 @@ record InventoryBuilder(RequestContext request) {
     PartnershipEntryFormatter formatter =
         new PartnershipEntryFormatter(
             request.framework(),
-            Engine.roster(journal, Instant.MAX),
+            PeopleEngine.roster(journal, Instant.MAX),
             request.data().names(),
             journal);
     List<Inventory.Target> targets = new ArrayList<>();

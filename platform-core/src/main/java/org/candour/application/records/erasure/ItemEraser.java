@@ -26,9 +26,9 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.engine.Engine;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.retention.RetentionValidator;
 import org.candour.proof.ByteString;
 
 /**
@@ -124,7 +124,10 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
                 MeetingRecords.in(journal).getOrDefault(minutes.row().meeting(), List.of()))
             .isPresent();
     boolean caseHeld =
-        minutes.caseId().flatMap(id -> Engine.erasureHold(context.load(id).caseFile())).isPresent();
+        minutes
+            .caseId()
+            .flatMap(id -> RetentionValidator.heldInCase(context.load(id).caseFile().journal()))
+            .isPresent();
     if (meetingHeld || caseHeld) {
       Reason held =
           Reason.integrity(

@@ -42,6 +42,7 @@ import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.PersonRecords;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 
@@ -144,7 +145,10 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
     return cases.contains(caseId)
         && cases.stream()
             .filter(other -> !other.equals(caseId))
-            .allMatch(other -> Engine.erasureHold(request.load(other).caseFile()).isEmpty());
+            .allMatch(
+                other ->
+                    RetentionValidator.heldInCase(request.load(other).caseFile().journal())
+                        .isEmpty());
   }
 
   private Optional<CaseNotes> notes(RetainedRecordId.Meeting of, String caseId) {

@@ -8,7 +8,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reporting.summary.ReviewSummaries;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -29,7 +29,8 @@ record MatterTitles(RequestContext request, ReviewSummaries summaries, boolean c
   private Optional<String> title(RequestContext.OpenedCase opened) {
     request.logAccess(ReadKind.ACTIONS, opened.row().id());
     return new MatterAnswers(
-            Engine.visibleTo(opened.caseFile(), opened.assessment(), request.person()).journal(),
+            AccessEngine.visibleTo(opened.caseFile(), opened.assessment(), request.person())
+                .journal(),
             request.now())
         .title()
         .filter(title -> !circulated || isClear(title, opened.row()))

@@ -22,7 +22,7 @@ import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.UnfinishedWork;
 import org.candour.application.reviews.actions.ActionAccessPolicy;
 import org.candour.domain.criteria.Value;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
@@ -115,13 +115,14 @@ final class LateSources {
         review.subject(),
         id -> {
           LoadedCase loaded = load(review);
-          return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), request.accessProfile())
+          return AccessEngine.checkAccess(
+                          loaded.caseFile(), loaded.assessment(), request.accessProfile())
                       .open()
-                  && Engine.outstandingDeclarations(
+                  && AccessEngine.outstandingDeclarations(
                           loaded.caseFile(), loaded.assessment(), request.person())
                       .isEmpty()
               ? Optional.of(
-                  Engine.visibleTo(loaded.caseFile(), loaded.assessment(), request.person()))
+                  AccessEngine.visibleTo(loaded.caseFile(), loaded.assessment(), request.person()))
               : Optional.empty();
         });
   }

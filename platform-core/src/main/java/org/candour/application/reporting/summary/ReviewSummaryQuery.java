@@ -22,7 +22,7 @@ import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.summary.CaseSummary;
 import org.candour.engine.summary.ReviewSummary;
@@ -145,7 +145,7 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   private boolean hasHiddenStep(String caseId) {
     LoadedCase loaded = request.load(caseId);
-    return !Engine.visibleTo(loaded.caseFile(), loaded.assessment(), request.person())
+    return !AccessEngine.visibleTo(loaded.caseFile(), loaded.assessment(), request.person())
         .hiddenSteps()
         .isEmpty();
   }
@@ -165,7 +165,7 @@ public record ReviewSummaryQuery(RequestContext request) {
       Map<String, CaseSummary> cases, List<PastReview> imported, Set<String> conflicts) {
     AccessScope scope =
         AccessScope.of(
-            Engine.accessProfile(
+            AccessEngine.accessProfile(
                 request.data().history(),
                 request.data().appointments(),
                 request.person(),

@@ -17,7 +17,7 @@ import org.candour.application.common.store.actions.ActionAccessScope;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.common.store.actions.ActionRow;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.actions.ActionOwners;
@@ -69,10 +69,11 @@ public record ActionAccessPolicy(RequestContext request) {
 
   Optional<VisibleActions> visibleIn(CaseRow row, CaseFile caseFile, Assessment assessment) {
     CaseVisibilityFilter visibility =
-        Engine.visibility(caseFile, assessment, request.accessProfile());
+        AccessEngine.visibility(caseFile, assessment, request.accessProfile());
     boolean whole =
-        Engine.checkAccess(caseFile, assessment, request.accessProfile()).open()
-            && Engine.outstandingDeclarations(caseFile, assessment, request.person()).isEmpty();
+        AccessEngine.checkAccess(caseFile, assessment, request.accessProfile()).open()
+            && AccessEngine.outstandingDeclarations(caseFile, assessment, request.person())
+                .isEmpty();
     ActionPlan plan = whole ? visibility.shareablePlan() : visibility.ownActions();
     return whole || !plan.isEmpty()
         ? Optional.of(

@@ -25,7 +25,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Candidate;
@@ -168,7 +168,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
       boolean handOver) {
     ReviewerEnroller.Enrolled enrolled =
         new ReviewerEnroller(context).enrol(name, address, role, handOver);
-    if (Engine.access(opened.caseFile()).excluded().containsKey(enrolled.person())) {
+    if (AccessEngine.access(opened.caseFile()).excluded().containsKey(enrolled.person())) {
       throw RollbackException.refused(
           Reason.integrity("candidate", "This person cannot be given access to this case.")
               .withRemedy("The business unit can check who has a conflict of interest."));

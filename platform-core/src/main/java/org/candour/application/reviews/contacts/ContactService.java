@@ -18,7 +18,7 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.form.Option;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.validation.Authority;
 
@@ -47,7 +47,7 @@ public record ContactService(QueryRunner queries) {
   private static Optional<ContactsView> view(
       RequestContext request, RequestContext.OpenedCase opened) {
     if (!opened.undeclared().isEmpty()
-        || !Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
+        || !AccessEngine.visibility(opened.caseFile(), opened.assessment(), request.person())
             .handlesContacts()) {
       return Optional.empty();
     }
@@ -62,7 +62,7 @@ public record ContactService(QueryRunner queries) {
   private static List<Option> candidates(RequestContext request, RequestContext.OpenedCase opened) {
     PartnershipData data = request.data();
     Authority authority = data.authorityAt(request.now());
-    Set<PersonId> excluded = Engine.access(opened.caseFile()).excluded().keySet();
+    Set<PersonId> excluded = AccessEngine.access(opened.caseFile()).excluded().keySet();
 
     return authority.appointments().all().stream()
         .map(Appointment::person)

@@ -16,7 +16,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -47,7 +47,7 @@ final class DocumentsViewBuilder {
             .filter(view::showsAnswers)
             .collect(Collectors.toSet());
     this.readable =
-        Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
+        AccessEngine.visibility(opened.caseFile(), opened.assessment(), request.person())
             .restricted()
             .withoutQuotations(opened.journal().entries())
             .known()
@@ -184,7 +184,7 @@ final class DocumentsViewBuilder {
   }
 
   private List<String> awaited(Comments.Round round, Comments comments, DocumentRoles roles) {
-    Set<PersonId> excluded = Engine.access(opened.caseFile()).excluded().keySet();
+    Set<PersonId> excluded = AccessEngine.access(opened.caseFile()).excluded().keySet();
     return roles
         .people()
         .filter(

@@ -25,7 +25,7 @@ import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.access.VisibleCase;
@@ -99,7 +99,7 @@ final class PublicationViewBuilder {
                     Optional.empty(),
                     step.step().rule()));
     List<JournalEntry> journal =
-        Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
+        AccessEngine.visibility(opened.caseFile(), opened.assessment(), request.person())
             .withoutRestricted();
     ReleaseStatus status = ReleaseStatus.of(review.review(), step.step().id(), view.history());
     ReleasableFiles releasable = ReleasableFiles.of(review, step.step().id(), rules, journal);
@@ -210,7 +210,7 @@ final class PublicationViewBuilder {
       owners.addAll(review.type().referral().by());
     }
     Function<PersonId, AccessDecision> access =
-        Engine.accessChecker(opened.caseFile(), opened.assessment());
+        AccessEngine.accessChecker(opened.caseFile(), opened.assessment());
     return authority
         .people()
         .filter(person -> !person.equals(request.person()) && !person.equals(draft.author()))
@@ -232,7 +232,8 @@ final class PublicationViewBuilder {
 
   /** An outstanding declaration does not count against a person, who is asked for it first. */
   private boolean canRead(PersonId person, ReviewStatus review, ReleaseDraft draft) {
-    CaseVisibilityFilter filter = Engine.visibility(opened.caseFile(), opened.assessment(), person);
+    CaseVisibilityFilter filter =
+        AccessEngine.visibility(opened.caseFile(), opened.assessment(), person);
     if (!filter.reads(review.review())) {
       return false;
     }

@@ -19,7 +19,7 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.MatterAnswers;
@@ -46,7 +46,7 @@ record OpenMatter(
         .flatMap(
             opened -> {
               VisibleCase visible =
-                  Engine.visibleTo(opened.caseFile(), opened.assessment(), request.person());
+                  AccessEngine.visibleTo(opened.caseFile(), opened.assessment(), request.person());
               // The next step is the matter's, so the reader's own tasks get no precedence.
               List<VisibleTask> tasks =
                   VisibleTask.in(opened.caseFile(), opened.assessment(), visible, request.person())

@@ -8,7 +8,7 @@ import org.candour.application.common.request.CapacityFormatter;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.people.InvitedPerson;
 
@@ -24,7 +24,7 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
   static Optional<BusinessUnitContact> find(RequestContext request, Optional<CaseFile> caseFile) {
     PartnershipData data = request.data();
     Set<PersonId> excluded =
-        caseFile.map(file -> Engine.access(file).excluded().keySet()).orElse(Set.of());
+        caseFile.map(file -> AccessEngine.access(file).excluded().keySet()).orElse(Set.of());
     List<PersonId> authors =
         caseFile.stream()
             .flatMap(file -> file.journal().stream())

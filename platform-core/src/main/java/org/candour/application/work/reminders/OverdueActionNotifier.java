@@ -15,7 +15,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
@@ -85,7 +85,8 @@ record OverdueActionNotifier(MailEnqueuer context, MailBatch batch) {
     return recipients.stream()
         .flatMap(
             owner ->
-                Engine.recipients(loaded.caseFile(), loaded.assessment(), review, owner).stream())
+                PeopleEngine.recipients(loaded.caseFile(), loaded.assessment(), review, owner)
+                    .stream())
         .collect(Collectors.toSet());
   }
 

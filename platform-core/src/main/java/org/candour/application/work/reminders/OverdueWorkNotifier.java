@@ -11,7 +11,7 @@ import org.candour.application.work.reminders.DueReminders.Due;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.assessment.ReviewStatus;
 
 /** Notifies the additional recipients named by the policy that another party's work is overdue. */
@@ -38,7 +38,7 @@ record OverdueWorkNotifier(MailEnqueuer context, MailBatch batch) {
         turn.tells().stream()
             .flatMap(
                 owner ->
-                    Engine.recipients(loaded.caseFile(), loaded.assessment(), review, owner)
+                    PeopleEngine.recipients(loaded.caseFile(), loaded.assessment(), review, owner)
                         .stream())
             .filter(
                 person ->

@@ -34,7 +34,7 @@ import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Authority;
 
@@ -194,7 +194,7 @@ final class ReminderRun {
   private AccessScope scopeOf(PersonId person) {
     PartnershipData data = context.data();
     return AccessScope.of(
-        Engine.accessProfile(data.history(), data.appointments(), person, context.now()));
+        AccessEngine.accessProfile(data.history(), data.appointments(), person, context.now()));
   }
 
   private void remind(List<PersonId> people, Due<?> item, String about, String occurrence) {

@@ -16,7 +16,7 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.assessment.OwnerVacancyCheck;
 import org.candour.engine.people.Vacancy;
 import org.candour.engine.people.VacantAgencyPost;
@@ -57,8 +57,8 @@ record UnassignedWorkQuery(RequestContext request) {
 
   private List<String> vacant(Appointments appointments, LocalDate day) {
     return Stream.concat(
-            Engine.vacancies(framework(), appointments, day).stream().map(Vacancy::message),
-            Engine.vacantPosts(framework(), appointments, day).stream()
+            PeopleEngine.vacancies(framework(), appointments, day).stream().map(Vacancy::message),
+            PeopleEngine.vacantPosts(framework(), appointments, day).stream()
                 .map(VacantAgencyPost::message))
         .toList();
   }

@@ -39,6 +39,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.ScheduleEngine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.DutyHistory;
 import org.candour.engine.meetings.DutyWork;
@@ -144,9 +145,9 @@ class BodyPagesTest {
         framework,
         "board",
         day,
-        Engine.programme(framework, "board", history, day, bodyFile().calendar()),
+        ScheduleEngine.programme(framework, "board", history, day, bodyFile().calendar()),
         List.copyOf(framework.duties().values()),
-        Engine.duties(framework, history, day, bodyFile().calendar()),
+        ScheduleEngine.duties(framework, history, day, bodyFile().calendar()),
         framework.bodies().get("board").agenda().items(),
         journal.stream().filter(e -> e.event() instanceof DutyEvent.DutyDone).toList(),
         List.of(),
@@ -317,7 +318,7 @@ class BodyPagesTest {
             day,
             List.of(),
             List.of(duty),
-            Engine.duties(
+            ScheduleEngine.duties(
                 policy,
                 DutyHistory.none().beginning(LocalDate.of(2026, 10, 1)),
                 day,
