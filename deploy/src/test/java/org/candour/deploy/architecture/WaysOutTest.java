@@ -27,8 +27,8 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.MatterAnswers;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.protections.RestrictedContent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -9,8 +9,8 @@ import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.assessment.ReportSignOff;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.reports.ReportSignOff;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -34,7 +34,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;

@@ -11,7 +11,7 @@ import org.candour.application.messaging.webhooks.WebhookEnqueuer;
 import org.candour.application.records.copies.SentReportProtector;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.protections.RestrictedContent;
 
 /** The listeners that run after entries are appended to a case. */
 final class CaseListeners {

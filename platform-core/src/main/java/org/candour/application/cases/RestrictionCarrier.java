@@ -25,9 +25,9 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.QuotedWords;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.cases.CaseLinks;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 

@@ -38,12 +38,12 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.assessment.CaseJournalIndex;
-import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.matching.PlacePhrases;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 

@@ -21,11 +21,11 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.HiddenStep;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.CaseAssessor;
 import org.candour.engine.family.Family;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 
 /**

@@ -13,10 +13,10 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
-import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.protections.WarnedAddresses;
 
 /**
  * What a person who is not a full reader may know of the family: no address that has a safety

@@ -13,8 +13,8 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.family.SeenSubjects;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.KnownEntry;
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.Audit;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates writing an audit's report, and fixing it when it is sent. */

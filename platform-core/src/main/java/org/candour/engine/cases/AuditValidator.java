@@ -17,9 +17,11 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.Audit;
+import org.candour.engine.audit.AuditAnswerCheck;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.audit.UrgentConcern;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates the events of an audit, and the requests and returns that depend on them. */

@@ -16,6 +16,7 @@ import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.DocumentRoles;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates sending a draft for comment, a comment, and the author's answer to it. */

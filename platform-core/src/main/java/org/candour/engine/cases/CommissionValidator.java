@@ -31,6 +31,7 @@ import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates the candidates, appointment, costs and written requests of a review's reviewer. */

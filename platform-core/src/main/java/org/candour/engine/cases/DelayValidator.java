@@ -8,6 +8,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates the start, review and end of a delay. A review has one delay at a time. */

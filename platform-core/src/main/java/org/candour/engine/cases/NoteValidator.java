@@ -4,6 +4,7 @@ import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates a shared case note. Those who read the notes can add to them, except a scrutineer. */

@@ -22,6 +22,8 @@ import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.decisions.BodyDecisionValidator;
 import org.candour.engine.decisions.CorrectedSitting;
+import org.candour.engine.decisions.DisputedMeetingRecords;
+import org.candour.engine.decisions.StaleEndorsementCheck;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.OverrideContext;

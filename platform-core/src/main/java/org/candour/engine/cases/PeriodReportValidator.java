@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.reports.PeriodReportStatus;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates writing a report on a period, requesting its sections and freezing its figures. */

@@ -32,6 +32,7 @@ import org.candour.engine.publication.ReleasableFiles;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 

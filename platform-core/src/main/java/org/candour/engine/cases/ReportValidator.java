@@ -17,6 +17,7 @@ import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 

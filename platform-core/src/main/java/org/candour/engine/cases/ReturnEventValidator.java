@@ -14,6 +14,7 @@ import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates uploading or closing a return, restricting parts of it, and its agency's proposals. */

@@ -10,6 +10,7 @@ import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /**

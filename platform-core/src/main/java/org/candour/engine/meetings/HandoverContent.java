@@ -17,12 +17,12 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.MatterAnswers;
-import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 

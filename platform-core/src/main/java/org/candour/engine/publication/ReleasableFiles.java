@@ -18,11 +18,11 @@ import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 

@@ -1,6 +1,6 @@
 package org.candour.engine.summary;
 
-import static org.candour.engine.assessment.ReportSignOff.publishing;
+import static org.candour.engine.reports.ReportSignOff.publishing;
 
 import java.time.LocalDate;
 import java.util.Collections;
@@ -21,7 +21,6 @@ import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.ReportSignOff;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -34,6 +33,7 @@ import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.publication.ReleasableFiles;
+import org.candour.engine.reports.ReportSignOff;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.candour.engine.tasks.CaseTasks;

@@ -22,10 +22,10 @@ import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
-import org.candour.engine.assessment.ReportSignOff;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.reports.ReportSignOff;
 
 /** Finds the time limit that is running for an unfinished review of which only dates are known. */
 public record ImportedDeadline(ReviewType type, ReviewSummary review, WorkingCalendar calendar) {

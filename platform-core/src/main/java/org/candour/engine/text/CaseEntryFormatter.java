@@ -36,13 +36,13 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.RecordedVotes;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Deaths;
 import org.candour.engine.family.Family;
 import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.validation.Journal;
 

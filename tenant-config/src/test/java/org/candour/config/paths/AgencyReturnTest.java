@@ -13,9 +13,9 @@ import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.AgencyReturn;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.protections.RestrictedContent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

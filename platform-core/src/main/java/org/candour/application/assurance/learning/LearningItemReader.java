@@ -32,9 +32,9 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
+import org.candour.engine.protections.RestrictedContent;
 
 /** Collects the findings and recommendations that the caller may see. It logs no access. */
 record LearningItemReader(RequestContext request) {

@@ -14,7 +14,7 @@ import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PersonNames;
-import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 

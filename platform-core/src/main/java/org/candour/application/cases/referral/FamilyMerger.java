@@ -23,13 +23,13 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SubjectFields;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.referrals.ReferredPerson;
 
 /** Turns the choices about a further referral's people into changes to the case's family. */

@@ -32,8 +32,8 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.UploadedReturn;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 

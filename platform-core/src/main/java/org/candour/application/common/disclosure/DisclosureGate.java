@@ -32,7 +32,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.access.EventTraits;
 import org.candour.engine.access.Reach;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
 

@@ -32,14 +32,14 @@ import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.access.EventTraits;
-import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.cases.CaseLinks;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 

@@ -24,9 +24,9 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.access.EventTraits;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.matching.PlacePhrases;
+import org.candour.engine.protections.RestrictedWords;
 
 /**
  * The details in a case that must not be published unnoticed. They come from the whole journal, so

@@ -3,9 +3,9 @@ package org.candour.application.common.identifiers;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.candour.domain.criteria.SearchNormaliser;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.matching.ApparentText;
 import org.candour.engine.matching.WordIndex;
+import org.candour.engine.protections.RestrictedWords;
 
 /** A text that is prepared once, to be searched for the details of many cases. */
 public final class IndexedText {

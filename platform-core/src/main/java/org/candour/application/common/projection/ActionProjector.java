@@ -19,9 +19,9 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.protections.RestrictedContent;
 
 /** Derives a case's rows in the action projection from its assessment. */
 public record ActionProjector(CaseFile caseFile, Assessment assessment) {

@@ -35,8 +35,8 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 

@@ -22,8 +22,8 @@ import org.candour.domain.journal.ProtectionEvent.Whereabouts;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.time.AtInstant;
-import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.WarnedAddresses;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 
 /** Records what a case's restrictions and safety warnings cover, as entries are appended to it. */

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.Parties;
-import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 
 /**

@@ -15,13 +15,13 @@ import org.candour.domain.time.OnDate;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
-import org.candour.engine.assessment.RestrictedContent;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
 import org.candour.engine.meetings.BusinessSitting;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Authority;
 

@@ -7,8 +7,8 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
-import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.RestrictedWords;
 
 /** How the minutes of a case's item show what they quote of its restricted answers. */
 enum RestrictedMinutes {

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.rule.Sentence;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedWords;
 
 /**
  * A table of several agencies' entries in date order.

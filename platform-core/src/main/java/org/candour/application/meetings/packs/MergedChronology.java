@@ -26,7 +26,7 @@ import org.candour.engine.PaperEngine;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
-import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 

@@ -35,10 +35,10 @@ import org.candour.domain.journal.BusinessEvent.ItemChanged;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.LazyList;
-import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.proof.ByteString;
 
 /**

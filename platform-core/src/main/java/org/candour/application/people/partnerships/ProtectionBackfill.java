@@ -25,7 +25,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.protections.RestrictedContent;
 
 /**
  * Records the protections of cases that an earlier release wrote, and carries over their conflicts

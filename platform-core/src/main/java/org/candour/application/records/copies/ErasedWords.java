@@ -36,11 +36,11 @@ import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Referrer;
 import org.candour.engine.access.EventTraits;
-import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.matching.WordIndex;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.referrals.ReferredPerson;
 import org.candour.engine.retention.RetentionStatus;
 

@@ -16,9 +16,9 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Referrer;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.matching.WordIndex;
+import org.candour.engine.protections.RestrictedWords;
 
 /**
  * The warnings, answers on present safety and contact details that an erasure takes. A redacted

@@ -16,7 +16,7 @@ import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.QuotedWords;
 import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 

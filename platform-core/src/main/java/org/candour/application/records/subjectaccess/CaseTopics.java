@@ -32,15 +32,15 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Referrer;
-import org.candour.engine.assessment.RestrictedContent;
-import org.candour.engine.assessment.RestrictedWords;
-import org.candour.engine.assessment.WarnedAddresses;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.referrals.ReferralNote;
 import org.candour.engine.validation.Journal;
 

@@ -9,7 +9,7 @@ import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
-import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.protections.RestrictedContent;
 
 /**
  * One passage of a record, with what decides whether the redacted copy has it.

@@ -41,13 +41,13 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.learning.Course;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.matching.WordIndex;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.text.CaseEntryFormatter;
 
 /** Builds the {@link HeldRecord} of a case or an unaccepted referral from the user's own views. */

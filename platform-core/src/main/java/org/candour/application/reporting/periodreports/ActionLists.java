@@ -12,8 +12,8 @@ import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.ReportPeriod;
-import org.candour.engine.assessment.ReportSignOff;
 import org.candour.engine.reports.PeriodReportStatus;
+import org.candour.engine.reports.ReportSignOff;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 

@@ -19,7 +19,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.validation.Journal;
 

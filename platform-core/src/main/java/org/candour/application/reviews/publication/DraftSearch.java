@@ -16,7 +16,7 @@ import org.candour.document.read.inspect.TextLocation;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 

@@ -12,7 +12,7 @@ import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SuggestedItems;
 import org.candour.document.write.pdf.Passage;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.Attribution;
 
 /**

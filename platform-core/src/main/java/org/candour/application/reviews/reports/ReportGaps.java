@@ -9,8 +9,8 @@ import org.candour.application.common.sections.SectionGap;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 

@@ -15,9 +15,9 @@ import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.access.ReportAccess;
-import org.candour.engine.assessment.RestrictedWords;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
 

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.candour.domain.time.PartialDate;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedWords;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -34,7 +34,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.CaseScenario;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedWords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

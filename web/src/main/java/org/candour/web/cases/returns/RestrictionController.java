@@ -14,7 +14,7 @@ import org.candour.application.cases.returns.ReturnRights;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.engine.assessment.AgencyReturn;
-import org.candour.engine.assessment.RestrictedContent;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;

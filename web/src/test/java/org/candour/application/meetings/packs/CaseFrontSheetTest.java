@@ -16,7 +16,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.OnDate;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.Test;
 

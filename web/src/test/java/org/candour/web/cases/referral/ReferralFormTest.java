@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.SentReferral;
 import org.candour.domain.criteria.Value;
-import org.candour.engine.assessment.RestrictedWords;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.ReviewAnswers;
 import org.candour.web.CasePageFixture;
 import org.candour.web.common.form.FieldError;

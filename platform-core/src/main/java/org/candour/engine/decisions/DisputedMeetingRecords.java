@@ -1,4 +1,4 @@
-package org.candour.engine.cases;
+package org.candour.engine.decisions;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -17,8 +17,8 @@ import org.candour.engine.validation.KnownEntry;
  * Finds meeting records that are in doubt: awaiting confirmation, or disputed by a recorded
  * attendee. The findings name no one.
  */
-record DisputedMeetingRecords(Journal journal) {
-  Stream<Attention> all(Predicate<KnownEntry> doneSince) {
+public record DisputedMeetingRecords(Journal journal) {
+  public Stream<Attention> all(Predicate<KnownEntry> doneSince) {
     return journal.known().stream()
         .filter(known -> known.event().basedOnSitting().isPresent() && !known.withdrawn())
         .flatMap(

@@ -1,4 +1,4 @@
-package org.candour.engine.cases;
+package org.candour.engine.decisions;
 
 import java.util.HashSet;
 import java.util.List;
@@ -26,8 +26,9 @@ import org.candour.engine.validation.KnownEntry;
  * Detects an endorsement whose decision has since changed, because its reasons or a fact it depends
  * on were corrected. The endorser is then asked again.
  */
-record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex index, ReviewStatus review) {
-  Optional<Attention> check(Step.Endorsement step, StepStatus status) {
+public record StaleEndorsementCheck(
+    CaseFile caseFile, CaseJournalIndex index, ReviewStatus review) {
+  public Optional<Attention> check(Step.Endorsement step, StepStatus status) {
     if (status.state() != StepStatus.State.MET || status.sequence().isEmpty()) {
       return Optional.empty();
     }

@@ -1,4 +1,4 @@
-package org.candour.engine.assessment;
+package org.candour.engine.protections;
 
 import java.util.ArrayList;
 import java.util.BitSet;

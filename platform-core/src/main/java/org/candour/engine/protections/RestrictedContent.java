@@ -1,4 +1,4 @@
-package org.candour.engine.assessment;
+package org.candour.engine.protections;
 
 import java.time.Instant;
 import java.util.Collection;
@@ -30,6 +30,7 @@ import org.candour.domain.journal.ProtectionEvent.QuotedWords;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Verdict;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 

@@ -1,4 +1,4 @@
-package org.candour.engine.cases;
+package org.candour.engine.audit;
 
 import java.util.HashSet;
 import java.util.List;
@@ -14,14 +14,12 @@ import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
-import org.candour.engine.audit.Audit;
-import org.candour.engine.audit.AuditAnswer;
 import org.candour.engine.validation.ValidationResult;
 
 /**
  * Checks the questions of an audit and the answers to them. A reason's field is the question's id.
  */
-record AuditAnswerCheck(Audit audit, ValidationResult result) {
+public record AuditAnswerCheck(Audit audit, ValidationResult result) {
   private static final int LONGEST_QUESTION = 1_000;
   private static final int LONGEST_ANSWER = 5_000;
   private static final int LONGEST_GRADE = 80;
@@ -31,7 +29,7 @@ record AuditAnswerCheck(Audit audit, ValidationResult result) {
   private static final Set<String> EVASIVE =
       Set.of("", "notknown", "unknown", "dontknow", "donotknow", "notsure", "na", "nk", "tbc");
 
-  void checkQuestions(List<AuditQuestion> questions, List<String> grades) {
+  public void checkQuestions(List<AuditQuestion> questions, List<String> grades) {
     if (questions.isEmpty() || questions.size() > Field.HIGHEST_MAX_ROWS) {
       refuse(
           "questions",
@@ -80,7 +78,7 @@ record AuditAnswerCheck(Audit audit, ValidationResult result) {
   }
 
   /** Every question needs an answer of its kind, or the statement that there is no information. */
-  void checkForm(Map<String, AuditAnswer> answers, Rule rule) {
+  public void checkForm(Map<String, AuditAnswer> answers, Rule rule) {
     for (AuditQuestion question : audit.questions()) {
       AuditAnswer answer = answers.getOrDefault(question.id(), AuditAnswer.BLANK);
       checkLength(question, answer);
@@ -130,7 +128,7 @@ record AuditAnswerCheck(Audit audit, ValidationResult result) {
   }
 
   /** A moderated grade that differs from the organisation's own needs a reason. */
-  void checkModeration(Map<String, AuditAnswer> answers, Audit.Form own) {
+  public void checkModeration(Map<String, AuditAnswer> answers, Audit.Form own) {
     if (answers.isEmpty()) {
       refuse("answers", "Select a moderated grade for at least one question.");
     }

@@ -1,4 +1,4 @@
-package org.candour.engine.assessment;
+package org.candour.engine.reports;
 
 import java.time.LocalDate;
 import java.util.Collections;
@@ -14,6 +14,7 @@ import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.assessment.StepStatus;
 
 /** Finds when a review's report was signed off. */
 public final class ReportSignOff {
