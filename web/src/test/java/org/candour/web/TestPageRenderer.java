@@ -67,6 +67,11 @@ public final class TestPageRenderer {
         Stream.of(parts).map(Pattern::quote).collect(Collectors.joining(".*?")), Pattern.DOTALL);
   }
 
+  /** Removes the line breaks and indentation beside tags, for a test that matches across them. */
+  public static String unindented(String html) {
+    return html.replaceAll("(?<=>)\\s*\n\\s*|\\s*\n\\s*(?=<)", "");
+  }
+
   /** Returns a submission of these names and values. */
   public static FormData formData(String... pairs) {
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();

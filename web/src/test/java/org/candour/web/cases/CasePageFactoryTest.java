@@ -318,6 +318,7 @@ class CasePageFactoryTest {
     List<String> pages =
         CasePageFixture.all()
             .map(CasePageFactoryTest::casePage)
+            .map(TestPageRenderer::unindented)
             .filter(
                 page ->
                     page.contains("Your next task</p><h2 class=\"govuk-heading-m\">Request agency"))

@@ -120,7 +120,7 @@ class LimitedCasePageTest {
 
     assertThat(render(view))
         .containsPattern(inOrder("Who this is about", ">Case details</h3>", "<dl"))
-        .containsPattern(">The child died</dt><dd[^>]*>No</dd>");
+        .containsPattern(">The child died</dt>\\s*<dd[^>]*>No</dd>");
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.candour.web.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.PageEvents.day;
 import static org.candour.web.TestPageRenderer.rendered;
+import static org.candour.web.TestPageRenderer.unindented;
 
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,7 @@ class SiblingPagesTest {
     CaseView view = kent.view();
 
     assertThat(CaseIdentity.of(view).name()).isEqualTo("Evie Hartwell and Oscar Hartwell");
-    assertThat(overview(Optional.of(ContactsView.of(view, kent.caseFile(), List.of()))))
+    assertThat(unindented(overview(Optional.of(ContactsView.of(view, kent.caseFile(), List.of())))))
         .containsSubsequence(
             "Who this review is about",
             "/death",

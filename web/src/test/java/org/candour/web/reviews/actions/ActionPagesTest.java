@@ -2,6 +2,7 @@ package org.candour.web.reviews.actions;
 
 import static org.candour.web.TestPageRenderer.formData;
 import static org.candour.web.TestPageRenderer.rendered;
+import static org.candour.web.TestPageRenderer.unindented;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -145,13 +146,13 @@ class ActionPagesTest {
   void let_an_owner_report_and_the_business_unit_accept() {
     CaseView open = planned(false);
     String html = rendered("actions/action.vm", ActionPage.of(action(open), List.of(), TODAY));
-    assertTrue(html.contains(">Progress<"), html);
+    assertTrue(unindented(html).contains(">Progress<"), html);
     assertTrue(html.contains("Due in 14 days"), html);
     assertTrue(html.contains("Figures.xlsx"), html);
     assertFalse(html.contains("Sign off this action"), html);
     String done =
         rendered("actions/action.vm", ActionPage.of(action(planned(true)), List.of(), TODAY));
-    assertFalse(done.contains(">Progress<"), done);
+    assertFalse(unindented(done).contains(">Progress<"), done);
     assertTrue(done.contains("Sign off this action"), done);
   }
 
