@@ -2142,6 +2142,7 @@ components:
         - $ref: "#/components/schemas/Agree"
         - $ref: "#/components/schemas/AnswerRecord"
         - $ref: "#/components/schemas/SetAside"
+        - $ref: "#/components/schemas/SetAsideReview"
         - $ref: "#/components/schemas/PassToArea"
         - $ref: "#/components/schemas/StartDelay"
         - $ref: "#/components/schemas/ReviewDelay"
@@ -2192,6 +2193,7 @@ components:
           agree: "#/components/schemas/Agree"
           answer-record: "#/components/schemas/AnswerRecord"
           set-aside: "#/components/schemas/SetAside"
+          set-aside-review: "#/components/schemas/SetAsideReview"
           pass-to-area: "#/components/schemas/PassToArea"
           start-delay: "#/components/schemas/StartDelay"
           review-delay: "#/components/schemas/ReviewDelay"
@@ -2211,6 +2213,14 @@ components:
             referrer: { $ref: "#/components/schemas/Referrer" }
             facts: { $ref: "#/components/schemas/AnswerMap" }
             answers: { $ref: "#/components/schemas/AnswerMap" }
+            replaces:
+              type: array
+              maxItems: 100
+              items: { type: string, maxLength: 200 }
+              description: |
+                The ids of the case's reviews that the new one replaces, which then end. Only the business unit can name a review
+                that the policy still allows. Without it no review ends, except that version 2027-01-02 ends an undecided review
+                that the policy no longer allows.
     RecordFacts:
       description: Records facts, or that they are not known.
       allOf:
@@ -2927,6 +2937,19 @@ components:
             do: { type: string, enum: [set-aside] }
             instead: { type: string, maxLength: 200, description: "For a duplicate, the reference of the other case." }
             reason: { type: string, maxLength: 20000 }
+    SetAsideReview:
+      description: |
+        Ends one of a case's reviews, because another replaces it or it was opened by mistake. It has no further tasks and is
+        excluded from statistics. Business unit only, unless the policy no longer allows the review. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review]
+          properties:
+            do: { type: string, enum: [set-aside-review] }
+            review: { type: string, maxLength: 200, description: The id of the review that ends. }
+            instead: { type: string, maxLength: 200, description: The id of the review that replaces it. Omit it for a review that was opened by mistake. }
+            reason: { type: string, maxLength: 20000, description: Required for a review that was opened by mistake. }
     Correct:
       description: |
         Corrects an earlier entry. `field` is a fact or question, `happened` with the correct date or time as `value`,

@@ -34,6 +34,7 @@ import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Strictness;
 
 /** Parses requests for case commands. The {@code do} field selects the command. */
 public final class CaseCommandParser {
@@ -86,6 +87,7 @@ public final class CaseCommandParser {
           Map.entry("end-delay", CaseCommandParser::endDelay),
           Map.entry("pass-to-area", CaseCommandParser::passOn),
           Map.entry("set-aside", CaseCommandParser::setAside),
+          Map.entry("set-aside-review", CaseCommandParser::endReviewEarly),
           Map.entry("correct", CaseCommandParser::correct),
           Map.entry("erase", (json, framework) -> ErasureCommandParser.read(json)));
 
@@ -106,6 +108,18 @@ public final class CaseCommandParser {
     return json.command(PARSERS).apply(json, framework);
   }
 
+  /**
+   * Parses a client's command. From API version 2027-01-04, opening a review ends only those that
+   * the client names.
+   */
+  public static CaseCommand read(JsonRequest json, Framework framework, Strictness strictness) {
+    CaseCommand command = read(json, framework);
+    if (command instanceof ReviewCommand.OpenReview open && strictness.includes(Strictness.FULL)) {
+      return open.replacing(open.replaces().orElse(Set.of()));
+    }
+    return command;
+  }
+
   /** Parses the referral that opens a case. */
   public static ReferralCommand.Refer referral(JsonRequest json, Framework framework) {
     Map<String, Value> referrer = referrer(json);
@@ -123,7 +137,8 @@ public final class CaseCommandParser {
         json.text("type"),
         referringAgency(json, referrer),
         FrameworkAnswerParsers.facts(framework).parseAll(json, "facts"),
-        referralAnswers(json, framework, referrer));
+        referralAnswers(json, framework, referrer),
+        json.optionalTexts("replaces"));
   }
 
   private static Map<String, Value> referrer(JsonRequest json) {
@@ -333,6 +348,13 @@ public final class CaseCommandParser {
 
   private static CaseCommand setAside(JsonRequest json, Framework framework) {
     return new ReviewCommand.VoidCase(json.optionalText("instead"), json.narrative("reason"));
+  }
+
+  private static CaseCommand endReviewEarly(JsonRequest json, Framework framework) {
+    return new ReviewCommand.EndReviewEarly(
+        json.text("review"),
+        json.optionalText("instead"),
+        json.optionalNarrative("reason").orElse(""));
   }
 
   private static CaseCommand correct(JsonRequest json, Framework framework) {

@@ -148,7 +148,7 @@ public class CasesResource extends AbstractResource {
 
   private static CaseSubmission.Parsed parse(
       JsonRequest json, Framework framework, CommandOptionsParser parser) {
-    CaseCommand command = CaseCommandParser.read(json, framework);
+    CaseCommand command = CaseCommandParser.read(json, framework, parser.strictness());
     CommandOptions options = parser.parse(json);
     json.validate();
     return new CaseSubmission.Parsed(

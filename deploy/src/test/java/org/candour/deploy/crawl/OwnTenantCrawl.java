@@ -151,7 +151,7 @@ final class OwnTenantCrawl {
     // closing a case leaves nothing to request, so it comes last
     all.sort(
         Comparator.comparing(
-            asked -> asked.what().matches("recordOnCase (set-aside|pass-to-area)")));
+            asked -> asked.what().matches("recordOnCase (set-aside(-review)?|pass-to-area)")));
     return all;
   }
 

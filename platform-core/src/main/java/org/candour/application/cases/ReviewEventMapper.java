@@ -28,6 +28,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.ReviewReplacement;
 import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.validation.FactsAnswered;
+import org.candour.engine.validation.Strictness;
 
 /** Maps referrals and commands on reviews and facts to events. */
 public record ReviewEventMapper(
@@ -81,10 +82,14 @@ public record ReviewEventMapper(
     return events;
   }
 
-  /** While an older node is serving, the review opens and the earlier one is left to be ended. */
+  /**
+   * Returns the reviews that the policy ends when nobody was asked. None ends for an API version
+   * before 2027-01-02, whose clients expect it to continue, or while an older node is serving.
+   */
   private Set<String> givingWayTo(ReviewCommand.OpenReview command) {
     Optional<ReviewType> type = context.caller().framework().pathway(command.type());
     if (type.isEmpty()
+        || !context.options().strictness().includes(Strictness.RELEASE_1_2)
         || RollingUpgrade.refuses(ReviewEvent.ReviewEndedEarly.class, context.tx())) {
       return Set.of();
     }

@@ -209,6 +209,11 @@ public final class JsonRequest {
     return texts;
   }
 
+  /** Like {@link #texts}, but tells an omitted list from an empty one. */
+  public Optional<Set<String>> optionalTexts(String name) {
+    return read(name).map(present -> texts(name));
+  }
+
   /** Reads a list of objects with the given function. Returns an empty list if it is omitted. */
   public <T> List<T> objects(String name, Function<JsonRequest, T> reading) {
     List<T> read = new ArrayList<>();

@@ -8,12 +8,16 @@ import static org.candour.deploy.fixture.Values.NO;
 import static org.candour.deploy.fixture.Values.YES;
 import static org.candour.deploy.fixture.Values.words;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.common.json.JsonRequest;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.letters.Addressee;
@@ -38,12 +42,15 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.engine.validation.Strictness;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("database")
 @DisplayName("A referral that turns out to need a rapid review")
@@ -171,6 +178,54 @@ class ReplacedReviewTest {
                 .toString())
         .contains("Kent Police")
         .doesNotContain("Kent County Council");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "RELEASE_1_1,,practice-review rapid-review",
+    "RELEASE_1_2,,rapid-review",
+    "FULL,,practice-review rapid-review",
+    "FULL,review-1,rapid-review"
+  })
+  void ends_through_the_api_only_if_named_except_in_the_version_that_leaves_it_to_the_policy(
+      Strictness version, String replaced, String continuing) {
+    ObjectNode request = openingRequest();
+    Optional.ofNullable(replaced).ifPresent(review -> request.putArray("replaces").add(review));
+
+    done(send(request, version));
+
+    assertThat(String.join(" ", counted())).isEqualTo(continuing);
+  }
+
+  @Test
+  void can_be_ended_later_through_the_api() {
+    done(send(openingRequest(), Strictness.FULL));
+    ObjectNode request =
+        JsonNodeFactory.instance.objectNode().put("do", "set-aside-review").put("review", REVIEW);
+
+    assertThat(send(request, Strictness.FULL).toString()).contains("That review began the case.");
+    done(send(request.put("instead", "review-2"), Strictness.FULL));
+    assertThat(counted()).containsExactly("rapid-review");
+  }
+
+  private static ObjectNode openingRequest() {
+    ObjectNode request = JsonNodeFactory.instance.objectNode();
+    request.put("do", "open-review").put("type", "rapid-review").put("agency", "county-council");
+    request
+        .putObject("answers")
+        .put("national-reference", "NP-1")
+        .put("initial-assessment", "The move.");
+    return request;
+  }
+
+  private Outcome<CaseView> send(ObjectNode request, Strictness version) {
+    CaseView view = view(MANAGER);
+    JsonRequest json = JsonRequest.of(request);
+    CaseCommand command = CaseCommandParser.read(json, view.framework(), version);
+    json.validate();
+    return demo.casework
+        .cases()
+        .execute(MANAGER, reference, command, NOW.with(version).withVersionTag(view.tag()));
   }
 
   private void openRapidReview(FormData choice) {

@@ -27,6 +27,11 @@ public sealed interface ReviewCommand extends CaseCommand {
         String type, String agency, Map<String, Value> facts, Map<String, Value> answers) {
       this(type, agency, facts, answers, Optional.empty());
     }
+
+    /** Returns the command that ends exactly these reviews. */
+    public OpenReview replacing(Set<String> reviews) {
+      return new OpenReview(type, agency, facts, answers, Optional.of(reviews));
+    }
   }
 
   /**
