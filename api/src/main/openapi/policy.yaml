@@ -1183,7 +1183,9 @@ components:
           merge-organisations: "#/components/schemas/MergeOrganisations"
           throw-away: "#/components/schemas/ThrowDraftAway"
     AnswerDraftQuestions:
-      description: Answers questions from the draft's review. It also records the new result of each failing example, and removes those that cannot run, even if `answers` is empty.
+      description: |
+        Answers questions from the draft's review. Answering `yes` to the question `examples` records the new result of each failing
+        example, and removes those that cannot run. Version 2027-01-02 is not asked, and does that even if `answers` is empty.
       type: object
       required: [do, revision]
       additionalProperties: false
@@ -1213,7 +1215,7 @@ components:
     DraftReview:
       x-record: org.candour.api.policy.DraftReviewResponse
       properties:
-        examplesRepaired: { description: The number of examples that `answer` will update or remove. }
+        examplesRepaired: { description: The number of examples that `answer` can update or remove. }
     PolicyChangeLine:
       x-record: org.candour.config.review.ChangeLine
       properties:

@@ -18,7 +18,11 @@ import org.candour.config.review.OrganisationMerge;
 
 /** Parses the commands on one draft. Answers and mergers become revisions of its text. */
 record DraftCommandParser(
-    DraftService drafts, DraftReviewService reviews, TenantUser user, DraftView draft) {
+    DraftService drafts,
+    DraftReviewService reviews,
+    TenantUser user,
+    DraftView draft,
+    ExamplesQuestion examples) {
 
   /** Parses the command selected by {@code do}. */
   PolicyDraftCommand parse(JsonRequest json) {
@@ -72,7 +76,7 @@ record DraftCommandParser(
                         answer.optionalNarrative("text").orElse(""))))
         .forEach(answer -> answers.put(answer.getKey(), answer.getValue()));
     json.validate();
-    answers.remove(DraftReviewResponse.EXAMPLES);
+    boolean repair = examples.allowsRepair(answers.remove(ExamplesQuestion.ID));
     PolicyText seen = text(revision);
     DraftQuestions questions =
         reviews
@@ -88,7 +92,8 @@ record DraftCommandParser(
             (question, error) ->
                 json.addError("answers", "has a problem at “" + question + "”.", error + "."));
     json.validate();
-    return revise(revision, reviews.withExamplesRepaired(user, questions.apply(seen, answers)));
+    PolicyText answered = questions.apply(seen, answers);
+    return revise(revision, repair ? reviews.withExamplesRepaired(user, answered) : answered);
   }
 
   private PolicyDraftCommand merge(JsonRequest json) {

@@ -15,7 +15,7 @@ import org.candour.config.review.DraftQuestions;
  * The changes in a draft or a proposed version, and what its author has yet to answer.
  *
  * @param changes one line for each change, riskiest first
- * @param examplesRepaired the number of examples that answering will also update or remove
+ * @param examplesRepaired the number of examples that a repair would update or remove
  */
 public record DraftReviewResponse(
     List<ChangeLine> changes,
@@ -25,25 +25,10 @@ public record DraftReviewResponse(
     int examplesRepaired)
     implements JsonResponse {
 
-  /** The id of the question that {@link #askingAboutExamples} adds. */
-  static final String EXAMPLES = "examples";
-
-  /**
-   * A released client sends {@code answer}, which repairs the examples, only if it is asked
-   * something.
-   */
-  DraftReviewResponse askingAboutExamples() {
+  /** Adds the question about the examples, if the client is asked it. */
+  DraftReviewResponse asking(ExamplesQuestion examples) {
     List<QuestionResponse> all = new ArrayList<>(questions);
-    if (examplesRepaired > 0) {
-      all.add(
-          new QuestionResponse(
-              EXAMPLES,
-              "Bring the examples up to date?",
-              List.of(),
-              List.of(new DraftQuestion.Choice("yes", "Yes")),
-              Optional.empty(),
-              true));
-    }
+    examples.about(examplesRepaired).ifPresent(all::add);
     return new DraftReviewResponse(changes, departures, mismatches, all, examplesRepaired);
   }
 

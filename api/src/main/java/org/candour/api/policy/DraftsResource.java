@@ -38,7 +38,6 @@ import org.candour.config.review.DraftComparison;
 import org.candour.config.review.DraftQuestions;
 import org.candour.config.review.DraftReviewService;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.validation.Strictness;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -128,9 +127,7 @@ public class DraftsResource extends AbstractResource {
             reviews.effects(user, view),
             DraftQuestions.about(comparison.get()),
             repairs.updated().size() + repairs.removed().size());
-    return commandOptions().strictness().includes(Strictness.RELEASE_1_2)
-        ? review
-        : review.askingAboutExamples();
+    return review.asking(examplesQuestion());
   }
 
   /** Executes the command selected by {@code do}, such as undo, set aside or discard. */
@@ -141,7 +138,8 @@ public class DraftsResource extends AbstractResource {
     TenantUser user = user();
     // a missing draft gives 404 before the body is validated
     PolicyDraftCommand command =
-        new DraftCommandParser(draftService, reviews, user, requireDraft(draft)).parse(json);
+        new DraftCommandParser(draftService, reviews, user, requireDraft(draft), examplesQuestion())
+            .parse(json);
     json.validate();
     return responses()
         .toResponse(draftService.execute(user, command, commandOptions().idempotencyKeyOnly()));
@@ -232,6 +230,10 @@ public class DraftsResource extends AbstractResource {
     return new OutcomeResponses<>(
         draft -> DraftResponse.of(draft, LondonTime.dayOf(now())),
         draft -> Integer.toString(draft.draft().revision()));
+  }
+
+  private ExamplesQuestion examplesQuestion() {
+    return new ExamplesQuestion(commandOptions().strictness());
   }
 
   private DraftView requireDraft(String draft) {

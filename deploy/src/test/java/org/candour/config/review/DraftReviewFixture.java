@@ -1,0 +1,14 @@
+package org.candour.config.review;
+
+import org.candour.application.policy.VersionService;
+
+/** Builds the service that reviews drafts, without a container. It cannot try live cases. */
+public final class DraftReviewFixture {
+  private DraftReviewFixture() {}
+
+  public static DraftReviewService of(VersionService versions) {
+    DraftReviewService service = new DraftReviewService();
+    service.versionService = versions;
+    return service;
+  }
+}
