@@ -2,6 +2,7 @@ package org.candour.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,5 +26,20 @@ class PeriodReportLanguageTest {
 
     assertThat(PolicyFixtures.read(text).frameworkErrors())
         .anyMatch(error -> error.message().contains(message));
+  }
+
+  @Test
+  void warns_only_of_the_section_that_shows_attendance() {
+    var reading =
+        PolicyFixtures.read(TEMPLATE.replace("shows: audits", "shows: [audits, attendance]"));
+
+    assertThat(reading.frameworkErrors()).isEmpty();
+    assertThat(reading.warnings())
+        .singleElement()
+        .satisfies(
+            warning -> {
+              assertThat(warning.message()).contains("“attendance” shows nothing");
+              assertThat(warning.location().path()).endsWith(".shows");
+            });
   }
 }

@@ -136,6 +136,7 @@ public record FrameworkError(SourceLocation location, Kind kind, List<String> ar
     NO_KIND_OF_REVIEW(Category.WARNING),
     NO_MEANING(Category.WARNING),
     ONLY_TEXT(Category.WARNING),
+    SHOWS_NOTHING(Category.WARNING),
     AND_MORE(Category.MEANING);
 
     private final Category sort;

@@ -17,7 +17,7 @@ import org.candour.domain.pathway.Step;
 
 /**
  * Finds a report on a period that names the wrong kind of document, question or register, or whose
- * counts of people could be subtracted from another section's.
+ * counts of people could be subtracted from another section's. Warns of a table that shows nothing.
  */
 final class PeriodReportCheck implements SemanticChecks.Check {
 
@@ -45,6 +45,7 @@ final class PeriodReportCheck implements SemanticChecks.Check {
             .part()
             .filter(id -> report.partOf(section).isEmpty())
             .ifPresent(id -> found.dangling(at + ".part", "part of this report called", id));
+        warnOfAttendance(section, found.in(at));
         Set<String> types =
             section.counts().isEmpty()
                 ? framework.reviews().keySet()
@@ -76,6 +77,13 @@ final class PeriodReportCheck implements SemanticChecks.Check {
                   others.add(coverage);
                 });
       }
+    }
+  }
+
+  private static void warnOfAttendance(PeriodReportTemplate.Section section, Violations found) {
+    PeriodReportTemplate.Listing attendance = PeriodReportTemplate.Listing.ATTENDANCE;
+    if (section.shows().contains(attendance)) {
+      found.at("shows", FrameworkError.Kind.SHOWS_NOTHING, attendance.keyword(), section.name());
     }
   }
 
