@@ -15,6 +15,7 @@ import static org.candour.deploy.fixture.Values.date;
 import static org.candour.deploy.fixture.Values.user;
 import static org.candour.deploy.fixture.Values.words;
 
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.HashMap;
@@ -48,6 +49,9 @@ import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.periodreports.ReportTable;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.application.reviews.reports.ReportTask;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.published.YamlPolicyTexts;
+import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.CaseSubject;
@@ -60,6 +64,8 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.validation.Strictness;
+import org.candour.proof.ByteString;
 import org.candour.web.cases.TaskLinks;
 import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.reporting.periodreports.PeriodEditorPage;
@@ -128,6 +134,57 @@ class PeriodReportTest {
     assertThat(reports.paper(MK, key).orElseThrow().toString())
         .contains("1 referral was still open")
         .doesNotContain("OLD-", "Private title");
+  }
+
+  @Test
+  void keeps_the_budget_in_its_column_only_for_a_client_of_an_earlier_version() {
+    ReportKey key = new ReportKey(ANNUAL, "2026-04");
+
+    assertThat(costs(reports.withSources(MK, key, Strictness.RELEASE_1_1)).rows())
+        .contains(List.of("Total", "£8,000", "£3,500"));
+    assertThat(costs(reports.withSources(MK, key, Strictness.RELEASE_1_2)).rows())
+        .contains(List.of("Total", "£3,500"));
+  }
+
+  private static ReportTable costs(Optional<PeriodReportView> report) {
+    return report.orElseThrow().table("money--costs").orElseThrow();
+  }
+
+  @Test
+  void has_the_periods_attendance_only_for_a_client_of_an_earlier_version() {
+    TenantUser unit = user("stockport", "fiona-grant");
+    String policy =
+        new String(BundledFrameworks.text(unit.partnership()), StandardCharsets.UTF_8)
+            .replace("shows: audits", "shows: attendance");
+    YamlPolicyTexts texts =
+        new YamlPolicyTexts() {
+          @Override
+          public Map<String, ByteString> bundled() {
+            return Map.of("stockport", ByteString.utf8(policy));
+          }
+        };
+    new PartnershipProvisioner(fixture.installation.store(), texts, fixture.demo.clock)
+        .open(unit.partnership());
+    fixture.demo.seeder.addPeople(unit.partnership());
+    String body = "learning-and-improvement-panel";
+    PersonId officer = new PersonId("alan-dixon");
+    fixture.atMeeting(
+        unit, body, fixture.book(unit, body, new AtInstant(casework.now())), arrival(officer));
+
+    assertThat(attendance(unit, "2026-04", Strictness.RELEASE_1_1).orElseThrow().rows())
+        .extracting(cells -> String.join(" ", cells.subList(1, cells.size())))
+        .containsOnlyOnce("1 1 100%")
+        .contains("1 0 0%");
+    assertThat(attendance(unit, "2025-04", Strictness.RELEASE_1_1).orElseThrow().rows()).isEmpty();
+    assertThat(attendance(unit, "2026-04", Strictness.RELEASE_1_2)).isEmpty();
+  }
+
+  private static Optional<ReportTable> attendance(
+      TenantUser unit, String period, Strictness version) {
+    return reports
+        .view(unit, new ReportKey("partners-yearly-report", period), version)
+        .orElseThrow()
+        .table("scrutiny-themes--attendance");
   }
 
   @Test
@@ -212,6 +269,9 @@ class PeriodReportTest {
     writeAll(KENT, key);
     String reference = done(send(KENT, key)).reference().orElseThrow();
     assertRefused(write(KENT, key, "reforms", "More.", 0), "sent for approval");
+    assertThat(costs(reports.view(KENT, key, Strictness.RELEASE_1_1)).columns())
+        .containsExactly("Reviews", "Budget", "Spent");
+    assertThat(costs(reports.view(KENT, key)).columns()).containsExactly("Reviews", "Spent");
 
     fixture.importReviews(KENT, 1, "rapid-review", "alternative", LocalDate.of(2021, 6, 1));
     TenantUser chair = user("kent", "steven-barnes");

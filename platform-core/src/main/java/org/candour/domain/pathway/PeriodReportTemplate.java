@@ -99,7 +99,7 @@ public record PeriodReportTemplate(
     OVERDUE_ACTIONS("overdue actions"),
     INTENDED_ACTIONS("intended actions"),
     EARLIER_ACTIONS("earlier actions"),
-    /** Shows nothing. Stored policies may still list it. */
+    /** Only API versions before 2027-01-02 get this table. Stored policies may still list it. */
     ATTENDANCE("attendance"),
     TRAINING("training"),
     AUDITS("audits"),

@@ -51,11 +51,17 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
 
   /** Returns attendance since a day, in the order in which members were first expected. */
   public List<Member> since(LocalDate first) {
+    return between(first, LocalDate.MAX);
+  }
+
+  /** The same for the meetings held from the first day to the last, inclusive. */
+  public List<Member> between(LocalDate first, LocalDate last) {
     Map<PersonId, Member> members = new LinkedHashMap<>();
     meetings()
         .flatMap(meeting -> new MeetingReader(bodyFile, now).read(meeting).stream())
         .filter(meeting -> !meeting.cancelled() && meeting.attended())
         .filter(meeting -> !meeting.startsAt().day().isBefore(first))
+        .filter(meeting -> !meeting.startsAt().day().isAfter(last))
         .forEach(meeting -> count(meeting, members));
     return List.copyOf(members.values());
   }

@@ -12,9 +12,16 @@ import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 import org.candour.engine.summary.ReviewSummary;
 
-/** Builds the table of what reviews cost in a period, by type of review. */
+/**
+ * Builds the table of what reviews cost in a period, by type of review. API versions before
+ * 2027-01-02 also get the budgets, in the second column.
+ */
 record CostTable(DraftContext draft, PeriodReportTemplate.Section section) {
-  private record Spending(CountedRow row, long pence) {}
+  private static final String NAME = "costs";
+  private static final List<String> COLUMNS = List.of("Reviews", "Spent");
+  private static final List<String> WITH_BUDGET = List.of("Reviews", "Budget", "Spent");
+
+  private record Spending(CountedRow row, Optional<Long> budget, long pence) {}
 
   ReportTable build() {
     List<Spending> all =
@@ -29,8 +36,8 @@ record CostTable(DraftContext draft, PeriodReportTemplate.Section section) {
             .flatMap(review -> spending(review).stream())
             .toList();
     TableDraft table =
-        new TableDraft(draft, section, "costs", "Cost of reviews")
-            .columns("Reviews", "Spent")
+        new TableDraft(draft, section, NAME, "Cost of reviews")
+            .columns((draft.isForEarlierClient() ? WITH_BUDGET : COLUMNS).toArray(String[]::new))
             .ifEmpty("No invoices were recorded.");
     all.stream()
         .collect(
@@ -59,12 +66,55 @@ record CostTable(DraftContext draft, PeriodReportTemplate.Section section) {
         costs.sum(CommissionEvent.CostKind.INVOICE) - costs.sum(CommissionEvent.CostKind.CREDIT);
     return net == 0
         ? Optional.empty()
-        : Optional.of(new Spending(new CountedRow(review, costs.lines().get(0).day()), net));
+        : Optional.of(
+            new Spending(
+                new CountedRow(review, costs.lines().get(0).day()),
+                new Costs(toDate).budget(),
+                net));
   }
 
-  private static void add(TableDraft table, String label, List<Spending> group) {
+  private void add(TableDraft table, String label, List<Spending> group) {
+    List<CountedRow> sources = group.stream().map(Spending::row).toList();
+    if (draft.isForEarlierClient()) {
+      table.line(sources, label, budget(group), spent(group));
+    } else {
+      table.line(sources, label, spent(group));
+    }
+  }
 
-    table.line(group.stream().map(Spending::row).toList(), label, spent(group));
+  private static String budget(List<Spending> group) {
+    return group.stream().allMatch(spending -> spending.budget().isPresent())
+        ? Headlines.pounds(
+            group.stream().mapToLong(spending -> spending.budget().orElseThrow()).sum())
+        : "Not set";
+  }
+
+  /**
+   * Keeps “Spent” in the third column of costs that were sent without budgets. Any other table is
+   * returned unchanged.
+   */
+  static ReportTable withBudgetColumn(ReportTable sent) {
+    if (!sent.id().endsWith("--" + NAME) || !sent.columns().equals(COLUMNS)) {
+      return sent;
+    }
+    List<ReportTable.Line> lines =
+        sent.rows().stream()
+            .map(
+                cells ->
+                    new ReportTable.Line(
+                        List.of(cells.get(0), "Not reported", cells.get(1)), List.of()))
+            .toList();
+    return new ReportTable(
+        sent.id(),
+        sent.section(),
+        sent.kind(),
+        sent.title(),
+        WITH_BUDGET,
+        lines,
+        sent.note(),
+        sent.headline(),
+        sent.layout(),
+        sent.emphasised());
   }
 
   private static String spent(List<Spending> group) {

@@ -59,6 +59,10 @@ final class DraftContext {
     return period.months() == ReportPeriod.YEAR;
   }
 
+  boolean isForEarlierClient() {
+    return purpose == DraftPurpose.EARLIER_CLIENT;
+  }
+
   Figures figures(PeriodReportTemplate.Section section) {
     return figures.only(row -> section.covers(row.type()));
   }
@@ -96,7 +100,7 @@ final class DraftContext {
 
   /** Returns the rule for counts that describe the people in these groups. */
   SmallNumbers smallNumbers(Collection<List<CountedRow>> groups) {
-    return purpose == DraftPurpose.READER
+    return purpose == DraftPurpose.READER || isForEarlierClient()
         ? SmallNumbers.forReader(
             today, groups.stream().flatMap(List::stream).map(CountedRow::review).toList())
         : SmallNumbers.PROTECTED;

@@ -110,17 +110,32 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
 
   /** Returns a report, with exact numbers where the user may see them and it is still a draft. */
   public Optional<PeriodReportView> view(TenantUser user, ReportKey key) {
-    return read(user, key, report -> new PeriodReportViewBuilder(report).view(DraftPurpose.READER));
+    return view(user, key, Strictness.FULL);
+  }
+
+  /** The same, with the tables that an API client at this level expects. */
+  public Optional<PeriodReportView> view(TenantUser user, ReportKey key, Strictness strictness) {
+    return read(user, key, viewFor(strictness));
+  }
+
+  private static Function<LocatedReport, PeriodReportView> viewFor(Strictness strictness) {
+    return report -> new PeriodReportViewBuilder(report).view(DraftPurpose.ofReader(strictness));
   }
 
   /** Returns a report with its tables as the records now stand, even if it is frozen. */
   public Optional<PeriodReportView> withSources(TenantUser user, ReportKey key) {
+    return withSources(user, key, Strictness.FULL);
+  }
+
+  /** The same, with the tables that an API client at this level expects. */
+  public Optional<PeriodReportView> withSources(
+      TenantUser user, ReportKey key, Strictness strictness) {
     return read(
         user,
         key,
         report -> {
           PeriodReportViewBuilder builder = new PeriodReportViewBuilder(report);
-          return builder.live(builder.draft(DraftPurpose.READER));
+          return builder.live(builder.draft(DraftPurpose.ofReader(strictness)));
         });
   }
 
@@ -199,12 +214,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
   /** Saving a section that a colleague has saved in the meantime gives {@link Outcome.Changed}. */
   public Outcome<PeriodReportView> execute(
       TenantUser user, ReportKey key, PeriodReportCommand command, CommandOptions options) {
-    return execute(
-        user,
-        key,
-        command,
-        options,
-        report -> new PeriodReportViewBuilder(report).view(DraftPurpose.READER));
+    return execute(user, key, command, options, viewFor(options.strictness()));
   }
 
   private <T> Outcome<T> execute(
@@ -303,7 +313,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
     }
     List<Reason> refusal = dispatch.get().send(user, attachments, cases, options);
     return refusal.isEmpty()
-        ? Outcome.of(view(user, key), "report")
+        ? Outcome.of(view(user, key, options.strictness()), "report")
         : new Outcome.Refused<>(refusal);
   }
 }

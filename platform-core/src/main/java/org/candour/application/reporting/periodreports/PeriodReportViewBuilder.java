@@ -64,7 +64,9 @@ final class PeriodReportViewBuilder {
       differences.addAll(FrozenTables.differences(tables, comparable()));
     }
     return view(
-        tables,
+        purpose == DraftPurpose.EARLIER_CLIENT
+            ? tables.stream().map(CostTable::withBudgetColumn).toList()
+            : tables,
         List.of(),
         Optional.of(LondonTime.dayOf(frozen.get().metadata().recorded())),
         differences);
