@@ -168,6 +168,11 @@ class PublicationTest {
 
     assertThat(missing()).containsExactly("End the delay");
     assertThat(refusal(review.publish(true, ""))).contains("criminal proceedings");
+    CommandOptions client = CommandOptions.now().with(Strictness.RELEASE_1_2);
+    assertThat(
+            refusal(
+                review.publications.execute(review.user("mo"), review.reference, publish, client)))
+        .contains("criminal proceedings");
     done(review.publications.execute(review.user("mo"), review.reference, publish, withReason));
   }
 
