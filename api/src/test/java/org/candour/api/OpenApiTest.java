@@ -51,7 +51,7 @@ class OpenApiTest {
   @Test
   void has_the_date_of_the_newest_code_as_its_version() {
     String message = document().getInfo().getDescription();
-    String date = ApiVersionFallbacks.TODAY.dates().last().toString();
+    String date = ApiVersionFallbacks.DECLARED.dates().last().toString();
     assertTrue(message.contains("This is the description of " + date), message);
     assertTrue(message.contains(ApiVersionFallbacks.HEADER + ": " + date), message);
   }

@@ -80,7 +80,7 @@ class ReleasedOpenApiSpecTest {
   @MethodSource("releases")
   void knows_every_code_of_today_but_those_declared_as_later(LocalDate release) {
     Set<String> declared =
-        ApiVersionFallbacks.TODAY.all().entrySet().stream()
+        ApiVersionFallbacks.DECLARED.all().entrySet().stream()
             .filter(code -> code.getValue().since().isAfter(release))
             .map(code -> WireCodes.of(code.getKey()))
             .collect(Collectors.toSet());
@@ -90,7 +90,8 @@ class ReleasedOpenApiSpecTest {
   @Test
   void lacks_every_code_that_is_declared_as_later() {
     assertThat(releases().flatMap(ReleasedOpenApiSpecTest::addedCodes))
-        .containsAll(ApiVersionFallbacks.TODAY.all().keySet().stream().map(WireCodes::of).toList());
+        .containsAll(
+            ApiVersionFallbacks.DECLARED.all().keySet().stream().map(WireCodes::of).toList());
   }
 
   @Test
@@ -98,7 +99,7 @@ class ReleasedOpenApiSpecTest {
     Set<String> additions = new TreeSet<>(TODAY);
     additions.removeAll(parts(LATEST));
 
-    assertThat(ApiVersionFallbacks.TODAY.dates().tailSet(LATEST.plusDays(1)))
+    assertThat(ApiVersionFallbacks.DECLARED.dates().tailSet(LATEST.plusDays(1)))
         .as(
             "All additions since %s share one new date, in ApiVersionFallbacks.NEWEST: %s",
             LATEST, additions)
@@ -109,7 +110,7 @@ class ReleasedOpenApiSpecTest {
   @Test
   void keeps_the_date_and_the_fallback_of_each_of_its_codes() throws IOException {
     List<String> released =
-        ApiVersionFallbacks.TODAY.all().entrySet().stream()
+        ApiVersionFallbacks.DECLARED.all().entrySet().stream()
             .filter(code -> !code.getValue().since().isAfter(LATEST))
             .map(
                 code ->

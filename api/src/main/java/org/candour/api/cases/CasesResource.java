@@ -68,7 +68,8 @@ public class CasesResource extends AbstractResource {
       @QueryParam("since") @Nullable String since) {
     TenantUser user = caller().user();
     boolean earlierClient =
-        ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER));
+        ApiVersionFallbacks.predates(
+            header(ApiVersionFallbacks.HEADER), ApiVersionFallbacks.RELEASE_1_1);
     return QueryParams.cursor("since", since)
         .map(mark -> CaseListResponse.changed(listService.changed(user, mark), earlierClient))
         .orElseGet(

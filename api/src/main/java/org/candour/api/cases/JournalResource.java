@@ -54,7 +54,9 @@ public class JournalResource extends AbstractResource {
    * details, so gets it only once the chain continues from it.
    */
   private List<JournalEntry> historyForClient(CaseView view) {
-    boolean released = ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER));
+    boolean released =
+        ApiVersionFallbacks.predates(
+            header(ApiVersionFallbacks.HEADER), ApiVersionFallbacks.RELEASE_1_1);
     int end = view.history().size();
     while (released && end > 0 && view.history().get(end - 1).event() instanceof ProtectionEvent) {
       end--;

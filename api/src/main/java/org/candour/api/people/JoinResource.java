@@ -56,7 +56,7 @@ public class JoinResource extends AbstractResource {
 
   private boolean knowsWaiting() {
     String date = header(ApiVersionFallbacks.HEADER);
-    return date != null && !LocalDate.parse(date).isBefore(ApiVersionFallbacks.DECEMBER_26);
+    return date != null && !LocalDate.parse(date).isBefore(ApiVersionFallbacks.PRE_RELEASE_4);
   }
 
   /** The partnership that the caller has joined, or is waiting to join. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestFactory;
 class SameRulesIT extends AbstractHttpTestCase {
   private static final String KENT = "/partnerships/kent";
   private static final String CURRENT = ApiVersionFallbacks.NEWEST.toString();
-  private static final String RELEASED = ApiVersionFallbacks.DECEMBER_26.toString();
+  private static final String RELEASED = ApiVersionFallbacks.PRE_RELEASE_4.toString();
 
   /** Whom a rule binds while the installation is not strict. */
   private enum Binds {

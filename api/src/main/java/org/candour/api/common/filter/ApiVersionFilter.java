@@ -17,7 +17,7 @@ import org.candour.api.common.json.InvalidRequestException;
 public class ApiVersionFilter implements ContainerRequestFilter, ContainerResponseFilter {
   private static final String HEADER = ApiVersionFallbacks.HEADER;
   private static final List<String> DATES =
-      ApiVersionFallbacks.TODAY.dates().stream().map(Object::toString).toList();
+      ApiVersionFallbacks.DECLARED.dates().stream().map(Object::toString).toList();
 
   @Override
   public void filter(ContainerRequestContext request) {

@@ -91,16 +91,16 @@ public record CommandOptionsParser(HttpHeaders headers) {
     if (version.isAfter(ApiVersionFallbacks.RELEASE_1_2)) {
       return Strictness.FULL;
     }
-    if (version.isAfter(ApiVersionFallbacks.DECEMBER_31)) {
+    if (version.isAfter(ApiVersionFallbacks.RELEASE_1_1)) {
       return Strictness.RELEASE_1_2;
     }
-    if (version.isAfter(ApiVersionFallbacks.DECEMBER_30)) {
+    if (version.isAfter(ApiVersionFallbacks.RELEASE_1_0)) {
       return Strictness.RELEASE_1_1;
     }
-    if (strict || version.isAfter(ApiVersionFallbacks.DECEMBER_26)) {
+    if (strict || version.isAfter(ApiVersionFallbacks.PRE_RELEASE_4)) {
       return Strictness.STRICT;
     }
-    return version.isBefore(ApiVersionFallbacks.DECEMBER_26)
+    return version.isBefore(ApiVersionFallbacks.PRE_RELEASE_4)
         ? Strictness.LENIENT
         : Strictness.PARTIAL;
   }

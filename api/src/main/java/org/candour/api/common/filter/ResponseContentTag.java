@@ -102,7 +102,7 @@ public final class ResponseContentTag {
     try {
       MessageDigest hash = HashChain.sha256();
       hash.update(WRITER.writeValueAsBytes(Arrays.asList(knownAt, apiVersion)));
-      JsonSerialisation.forVersion(WRITER, ApiVersionFallbacks.TODAY, version)
+      JsonSerialisation.forVersion(WRITER, ApiVersionFallbacks.DECLARED, version)
           .writeValue(new DigestOutputStream(to, hash), body);
       return '"' + HexFormat.of().formatHex(hash.digest()) + '"';
     } catch (IOException e) {

@@ -66,18 +66,20 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   /** The first API version, assumed when a client names none. */
   public static final LocalDate FIRST = LocalDate.of(2026, 12, 18);
 
-  private static final LocalDate DECEMBER = LocalDate.of(2026, 12, 23);
+  /** The second of the four API versions before release 1.0.0. */
+  private static final LocalDate PRE_RELEASE_2 = LocalDate.of(2026, 12, 23);
 
-  private static final LocalDate HOLDS = LocalDate.of(2026, 12, 25);
+  /** The third of them. */
+  private static final LocalDate PRE_RELEASE_3 = LocalDate.of(2026, 12, 25);
 
-  /** The first API version to which the newer requirements apply. */
-  public static final LocalDate DECEMBER_26 = LocalDate.of(2026, 12, 26);
+  /** The last of them, and the first to which the newer requirements apply. */
+  public static final LocalDate PRE_RELEASE_4 = LocalDate.of(2026, 12, 26);
 
   /** The API version of release 1.0.0. */
-  public static final LocalDate DECEMBER_30 = LocalDate.of(2026, 12, 30);
+  public static final LocalDate RELEASE_1_0 = LocalDate.of(2026, 12, 30);
 
   /** The API version of release 1.1.0. */
-  public static final LocalDate DECEMBER_31 = LocalDate.of(2026, 12, 31);
+  public static final LocalDate RELEASE_1_1 = LocalDate.of(2026, 12, 31);
 
   /** The API version of release 1.2.0. */
   public static final LocalDate RELEASE_1_2 = LocalDate.of(2027, 1, 2);
@@ -89,32 +91,33 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   public static final LocalDate NEWEST = UNRELEASED;
 
   /** The first API version with partial dates (a year, or a month and year). */
-  public static final LocalDate PARTLY_KNOWN = DECEMBER;
+  public static final LocalDate PARTLY_KNOWN = PRE_RELEASE_2;
 
   /** All current fallbacks, oldest version first. */
-  public static final ApiVersionFallbacks TODAY =
+  public static final ApiVersionFallbacks DECLARED =
       of(
-          addedIn(DECEMBER, AccessEvent.AccessDecisionApproved.class)
+          addedIn(PRE_RELEASE_2, AccessEvent.AccessDecisionApproved.class)
               .fallingBackTo(AccessEvent.AccessRequested.class),
-          addedIn(DECEMBER, AccessEvent.RepresentativeRemoved.class)
+          addedIn(PRE_RELEASE_2, AccessEvent.RepresentativeRemoved.class)
               .fallingBackTo(AccessEvent.AccessRevoked.class),
-          addedIn(DECEMBER, AccessEvent.RepresentativeAdded.class)
+          addedIn(PRE_RELEASE_2, AccessEvent.RepresentativeAdded.class)
               .fallingBackTo(AccessEvent.AccessGranted.class),
-          addedIn(DECEMBER, DecisionEvent.MemberAgreed.class)
+          addedIn(PRE_RELEASE_2, DecisionEvent.MemberAgreed.class)
               .fallingBackTo(AccessEvent.DeclarationsMade.class),
-          addedIn(DECEMBER, AgencyEvent.AgenciesAsked.class)
+          addedIn(PRE_RELEASE_2, AgencyEvent.AgenciesAsked.class)
               .fallingBackTo(AgencyEvent.AgenciesNamed.class),
           addedIn(
-                  DECEMBER,
+                  PRE_RELEASE_2,
                   CalendarEvent.DaysReopened.class,
                   MeetingEvent.MeetingCancelled.class,
                   ProgressEvent.DecisionUnscheduled.class,
                   ReviewEvent.CaseVoided.class)
               .fallingBackTo(CorrectionEvent.Corrected.class),
-          addedIn(DECEMBER, CalendarEvent.DaysClosed.class).fallingBackTo(DutyEvent.DutyDone.class),
-          addedIn(DECEMBER, FieldKind.CHRONOLOGY).fallingBackTo(FieldKind.GROUP),
+          addedIn(PRE_RELEASE_2, CalendarEvent.DaysClosed.class)
+              .fallingBackTo(DutyEvent.DutyDone.class),
+          addedIn(PRE_RELEASE_2, FieldKind.CHRONOLOGY).fallingBackTo(FieldKind.GROUP),
           addedIn(
-                  DECEMBER,
+                  PRE_RELEASE_2,
                   MeetingEvent.MeetingInvitationAnswered.class,
                   MeetingEvent.MeetingFileAttached.class,
                   MeetingEvent.MeetingDetailsSet.class,
@@ -123,7 +126,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   MinutesEvent.MinutesSent.class)
               .fallingBackTo(MeetingEvent.MeetingCalled.class),
           addedIn(
-                  DECEMBER,
+                  PRE_RELEASE_2,
                   InvitationEvent.InvitationAccepted.class,
                   InvitationEvent.InvitationWithdrawn.class,
                   InvitationEvent.PersonInvited.class,
@@ -136,10 +139,10 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   RestoreEvent.DatabaseRestored.class,
                   WebhookEvent.WebhookSwitched.class)
               .fallingBackTo(PersonEvent.PersonNamed.class),
-          addedIn(DECEMBER, ReadKind.ACTIONS).fallingBackTo(ReadKind.CASE),
-          addedIn(DECEMBER, ReadKind.FILE).fallingBackTo(ReadKind.PAPER),
+          addedIn(PRE_RELEASE_2, ReadKind.ACTIONS).fallingBackTo(ReadKind.CASE),
+          addedIn(PRE_RELEASE_2, ReadKind.FILE).fallingBackTo(ReadKind.PAPER),
           addedIn(
-                  DECEMBER,
+                  PRE_RELEASE_2,
                   ActionPlanEvent.ActionAgreed.class,
                   ActionPlanEvent.ActionAnswered.class,
                   ActionPlanEvent.ActionChanged.class,
@@ -151,34 +154,34 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ProgressEvent.NoticeSent.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(
-                  DECEMBER,
+                  PRE_RELEASE_2,
                   CalendarEvent.CalendarChangeDecided.class,
                   CorrectionEvent.MeetingRecordAnswered.class)
               .fallingBackTo(ScrutinyEvent.ChallengeAnswered.class),
           addedIn(
-                  HOLDS,
+                  PRE_RELEASE_3,
                   RetentionEvent.HoldLifted.class,
                   RetentionEvent.HoldPlaced.class,
                   RetentionEvent.RetentionEnded.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
-          addedIn(DECEMBER_26, ActionPlanEvent.ActionReported.Progress.COMMITTED)
+          addedIn(PRE_RELEASE_4, ActionPlanEvent.ActionReported.Progress.COMMITTED)
               .fallingBackTo(ActionPlanEvent.ActionReported.Progress.UNDER_WAY),
           addedIn(
-                  DECEMBER_26,
+                  PRE_RELEASE_4,
                   HistoryEvent.HistoryImported.class,
                   HistoryEvent.HistoryRemoved.class)
               .fallingBackTo(DutyEvent.DutyDone.class),
-          addedIn(DECEMBER_26, EntryFlag.Kind.GAP).fallingBackTo(EntryFlag.Kind.NOTE),
-          addedIn(DECEMBER_26, FieldKind.DOCUMENT).fallingBackTo(FieldKind.NUMBER),
+          addedIn(PRE_RELEASE_4, EntryFlag.Kind.GAP).fallingBackTo(EntryFlag.Kind.NOTE),
+          addedIn(PRE_RELEASE_4, FieldKind.DOCUMENT).fallingBackTo(FieldKind.NUMBER),
           addedIn(
-                  DECEMBER_26,
+                  PRE_RELEASE_4,
                   FieldKind.CASES,
                   FieldKind.MONEY,
                   FieldKind.PERSON,
                   FieldKind.WEB_ADDRESS)
               .fallingBackTo(FieldKind.TEXT),
           addedIn(
-                  DECEMBER_26,
+                  PRE_RELEASE_4,
                   BusinessEvent.ItemActionsAgreed.class,
                   BusinessEvent.ItemChanged.class,
                   BusinessEvent.ItemClosed.class,
@@ -191,7 +194,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   BusinessEvent.StreamLinked.class)
               .fallingBackTo(MeetingEvent.MeetingCalled.class),
           addedIn(
-                  DECEMBER_26,
+                  PRE_RELEASE_4,
                   InvitationEvent.AccountChangeStarted.class,
                   InvitationEvent.AccountChanged.class,
                   InvitationEvent.AccountConfirmationRequested.class,
@@ -199,10 +202,10 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   InvitationEvent.AccountDeclined.class,
                   OrganisationEvent.OrganisationRecorded.class)
               .fallingBackTo(PersonEvent.PersonNamed.class),
-          addedIn(DECEMBER_26, ReadKind.SEARCH).fallingBackTo(ReadKind.CASE),
-          addedIn(DECEMBER_26, ReadKind.SUBJECT_ACCESS).fallingBackTo(ReadKind.EXPORT),
+          addedIn(PRE_RELEASE_4, ReadKind.SEARCH).fallingBackTo(ReadKind.CASE),
+          addedIn(PRE_RELEASE_4, ReadKind.SUBJECT_ACCESS).fallingBackTo(ReadKind.EXPORT),
           addedIn(
-                  DECEMBER_26,
+                  PRE_RELEASE_4,
                   ActionPlanEvent.ImpactCheckBooked.class,
                   ActionPlanEvent.ImpactChecked.class,
                   ActionPlanEvent.MeasureSet.class,
@@ -269,20 +272,20 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ScrutinyAuditEvent.WorksheetSaved.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(
-                  DECEMBER_30,
+                  RELEASE_1_0,
                   PersonEvent.SessionsEnded.class,
                   PrivacyEvent.PrivacyNoticeSaved.class,
                   PublicReferralEvent.PublicReferralHandled.class,
                   PublicReferralEvent.ReferralFormSwitched.class)
               .fallingBackTo(DutyEvent.DutyDone.class),
-          addedIn(DECEMBER_30, EntryFlag.Kind.OUTSIDE, EntryFlag.Kind.UNDATED)
+          addedIn(RELEASE_1_0, EntryFlag.Kind.OUTSIDE, EntryFlag.Kind.UNDATED)
               .fallingBackTo(EntryFlag.Kind.NOTE),
-          addedIn(DECEMBER_30, BusinessEvent.MeetingSubmitted.class)
+          addedIn(RELEASE_1_0, BusinessEvent.MeetingSubmitted.class)
               .fallingBackTo(MeetingEvent.MeetingCalled.class),
-          addedIn(DECEMBER_30, ReportEvent.ReportRedirected.class)
+          addedIn(RELEASE_1_0, ReportEvent.ReportRedirected.class)
               .fallingBackTo(ReportEvent.ReportSubmitted.class),
           addedIn(
-                  DECEMBER_30,
+                  RELEASE_1_0,
                   AccessEvent.InviteeJoined.class,
                   CaseLinkEvent.CaseLinked.class,
                   CaseLinkEvent.CaseUnlinked.class,
@@ -297,25 +300,25 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ReturnEvent.ReturnRestricted.class,
                   ReturnEvent.ReturnUploaded.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
-          addedIn(DECEMBER_31, Copy.Fate.KEPT).fallingBackTo(Copy.Fate.ON_HOLD),
-          addedIn(DECEMBER_31, DecisionEvent.MemberAgreed.Act.DECIDE)
+          addedIn(RELEASE_1_1, Copy.Fate.KEPT).fallingBackTo(Copy.Fate.ON_HOLD),
+          addedIn(RELEASE_1_1, DecisionEvent.MemberAgreed.Act.DECIDE)
               .fallingBackTo(DecisionEvent.MemberAgreed.Act.SETTLE),
           addedIn(
-                  DECEMBER_31,
+                  RELEASE_1_1,
                   PublicReferralEvent.PublicReferralRedacted.class,
                   PublicReferralEvent.ReferralConflictRecorded.class)
               .fallingBackTo(DutyEvent.DutyDone.class),
-          addedIn(DECEMBER_31, IdentifierKind.RESTRICTED).fallingBackTo(IdentifierKind.REFERENCE),
+          addedIn(RELEASE_1_1, IdentifierKind.RESTRICTED).fallingBackTo(IdentifierKind.REFERENCE),
           addedIn(
-                  DECEMBER_31,
+                  RELEASE_1_1,
                   FurtherReferralEvent.FactsReferred.class,
                   FurtherReferralEvent.PersonReferred.class,
                   FurtherReferralEvent.ReferralAdded.class)
               .fallingBackTo(NoteEvent.CaseNoteAdded.class),
-          addedIn(DECEMBER_31, ReportEvent.ReportTextChecked.class)
+          addedIn(RELEASE_1_1, ReportEvent.ReportTextChecked.class)
               .fallingBackTo(ReportEvent.ReportSectionSaved.class),
           addedIn(
-                  DECEMBER_31,
+                  RELEASE_1_1,
                   DelayEvent.DelayEnded.class,
                   DelayEvent.DelayReviewed.class,
                   DelayEvent.DelayStarted.class,
@@ -352,9 +355,9 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
     all = Map.copyOf(all);
   }
 
-  /** Whether a request with this {@link #HEADER} was written for release 1.0.0 or earlier. */
-  public static boolean predatesDecember31(@Nullable String header) {
-    return header == null || LocalDate.parse(header).isBefore(DECEMBER_31);
+  /** Whether a request with this {@link #HEADER} names an earlier version than the given one. */
+  public static boolean predates(@Nullable String header, LocalDate version) {
+    return (header == null ? FIRST : LocalDate.parse(header)).isBefore(version);
   }
 
   /** Returns the dates of all API versions, oldest first. */

@@ -24,7 +24,7 @@ import java.time.LocalDate;
 public class JsonMessageBodyProvider
     implements MessageBodyReader<JsonRequest>, MessageBodyWriter<JsonResponse> {
   /** Not final, so that tests can substitute their own fallbacks. */
-  ApiVersionFallbacks fallbacks = ApiVersionFallbacks.TODAY;
+  ApiVersionFallbacks fallbacks = ApiVersionFallbacks.DECLARED;
 
   @Override
   public boolean isReadable(

@@ -35,7 +35,8 @@ public class RetentionResource extends AbstractResource {
   public RetentionResponse.ListResponse list() {
     TenantUser user = user();
     boolean knowsReferrals =
-        !ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER));
+        !ApiVersionFallbacks.predates(
+            header(ApiVersionFallbacks.HEADER), ApiVersionFallbacks.RELEASE_1_1);
     return RetentionResponse.ListResponse.of(
         found(retentionService.list(user, knowsReferrals)),
         historyService.countDueForDisposal(user));

@@ -105,7 +105,9 @@ public class BoardOverviewResource extends AbstractResource {
   /** Any purpose gets the safer version, so that a misspelt one discloses nothing. */
   private GeneratedPaper paper(@Nullable String year, @Nullable String purpose) {
     Optional<String> period =
-        year == null && ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER))
+        year == null
+                && ApiVersionFallbacks.predates(
+                    header(ApiVersionFallbacks.HEADER), ApiVersionFallbacks.RELEASE_1_1)
             ? boardOverviewService.currentYear(user())
             : Optional.ofNullable(year);
     return found(boardOverviewService.paper(user(), period, purpose != null));

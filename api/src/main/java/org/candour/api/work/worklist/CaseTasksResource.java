@@ -17,7 +17,8 @@ public class CaseTasksResource extends AbstractResource {
   @GET
   public CaseTasksResponse list(@PathParam("reference") String reference) {
     CaseTaskList tasks = found(homeService.inCase(user(), reference));
-    return ApiVersionFallbacks.predatesDecember31(header(ApiVersionFallbacks.HEADER))
+    return ApiVersionFallbacks.predates(
+            header(ApiVersionFallbacks.HEADER), ApiVersionFallbacks.RELEASE_1_1)
         ? CaseTasksResponse.beforeDecember31(tasks)
         : CaseTasksResponse.of(tasks);
   }

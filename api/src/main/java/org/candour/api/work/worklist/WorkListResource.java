@@ -48,7 +48,7 @@ public class WorkListResource extends AbstractResource {
 
   /** Returns what {@code mine} means in the API version that a request names. */
   static Ownership ownership(@Nullable String version) {
-    return version == null || LocalDate.parse(version).isBefore(ApiVersionFallbacks.DECEMBER_30)
+    return version == null || LocalDate.parse(version).isBefore(ApiVersionFallbacks.RELEASE_1_0)
         ? Ownership.ALL_OWED
         : Ownership.CURRENT_TASKS;
   }

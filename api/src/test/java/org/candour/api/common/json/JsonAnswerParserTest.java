@@ -113,15 +113,15 @@ class JsonAnswerParserTest {
     Value born = new Value.Partly(2019, Optional.of(3));
     assertEquals(
         "{\"notKnown\":true}",
-        JsonSerialisation.writerFor(ApiVersionFallbacks.TODAY, ApiVersionFallbacks.FIRST)
+        JsonSerialisation.writerFor(ApiVersionFallbacks.DECLARED, ApiVersionFallbacks.FIRST)
             .writeValueAsString(born));
     assertEquals(
         "[{\"born\":{\"notKnown\":true}}]",
-        JsonSerialisation.writerFor(ApiVersionFallbacks.TODAY, ApiVersionFallbacks.FIRST)
+        JsonSerialisation.writerFor(ApiVersionFallbacks.DECLARED, ApiVersionFallbacks.FIRST)
             .writeValueAsString(new Value.Rows(List.of(Map.of("born", born)))));
     assertEquals(
         "\"2019-03\"",
-        JsonSerialisation.writerFor(ApiVersionFallbacks.TODAY, ApiVersionFallbacks.PARTLY_KNOWN)
+        JsonSerialisation.writerFor(ApiVersionFallbacks.DECLARED, ApiVersionFallbacks.PARTLY_KNOWN)
             .writeValueAsString(born));
   }
 

@@ -31,7 +31,7 @@ class RewordedTextTest {
                 new OnDate(LocalDate.of(2026, 1, 14)), BankHolidays.of("england-and-wales")));
 
     String json =
-        JsonSerialisation.writerFor(ApiVersionFallbacks.TODAY, description)
+        JsonSerialisation.writerFor(ApiVersionFallbacks.DECLARED, description)
             .writeValueAsString(reckoning);
 
     assertThat(JsonSerialisation.MAPPER.readTree(json).path("limit").asText()).isEqualTo(expected);
