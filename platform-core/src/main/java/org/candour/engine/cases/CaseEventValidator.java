@@ -16,13 +16,8 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
-import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
-import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
-import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
-import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.DelayEvent;
@@ -35,11 +30,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
-import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
-import org.candour.domain.journal.ProgressEvent.DecisionUnscheduled;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
-import org.candour.domain.journal.ProgressEvent.StepDatePlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -65,7 +56,6 @@ import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.files.AttachmentValidator;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.retention.RetentionValidator;
-import org.candour.engine.validation.ErasureValidator;
 import org.candour.engine.validation.SeparationOfDuties;
 import org.candour.engine.validation.ValidationResult;
 
@@ -134,11 +124,11 @@ public final class CaseEventValidator {
     } else if (event instanceof ReturnEvent returnEvent) {
       new ReturnEventValidator(context, result).validate(returnEvent);
     } else if (event instanceof ProgressEvent progressEvent) {
-      validateProgress(progressEvent, context, caseFile, result);
+      ProgressEventValidator.validate(progressEvent, context, caseFile, result);
     } else if (event instanceof DecisionEvent decisionEvent) {
-      validateDecision(decisionEvent, context, caseFile, result);
+      DecisionEventValidator.validate(decisionEvent, context, caseFile, result);
     } else if (event instanceof CorrectionEvent correctionEvent) {
-      validateCorrection(correctionEvent, context, caseFile, result);
+      CorrectionEventValidator.validate(correctionEvent, context, caseFile, result);
     } else if (event instanceof ScrutinyAuditEvent auditEvent) {
       ScrutinyAuditValidator.validate(auditEvent, context, result);
     } else if (event instanceof ScrutinyEvent scrutinyEvent) {
@@ -179,7 +169,7 @@ public final class CaseEventValidator {
               result)
           .validate(actionPlanEvent);
     } else if (event instanceof ValuesErased valuesErased) {
-      validateErasure(valuesErased, context, caseFile, result);
+      CaseErasureValidator.validate(valuesErased, context, caseFile, result);
     } else if (event instanceof RetentionEvent retentionEvent) {
       new RetentionValidator(context.authority(), context.proposal(), result)
           .validate(retentionEvent, caseFile.journal(), context.assessment());
@@ -285,103 +275,5 @@ public final class CaseEventValidator {
   public static Reason unknown(String id, String field, Set<String> known, String noun) {
     String nearest = SpellingSuggester.didYouMean(id, known).map(" "::concat).orElse("");
     return Reason.input(field, "The policy has no " + noun + " called “" + id + "”." + nearest);
-  }
-
-  /** Validates corrections and responses to a meeting's record. */
-  private static void validateCorrection(
-      CorrectionEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
-    if (event instanceof Corrected corrected) {
-      CorrectionValidator.validate(corrected, context, caseFile, result);
-    } else if (event instanceof MeetingRecordAnswered recordAnswered) {
-      new MeetingRecordResponseValidator(recordAnswered, context, caseFile, result).validate();
-    } else {
-      throw new IllegalArgumentException("No validation for " + event.getClass());
-    }
-  }
-
-  /** Validates an erasure in a case, where a hold or an open challenge can also block it. */
-  private static void validateErasure(
-      ValuesErased valuesErased, CaseContext context, CaseFile caseFile, ValidationResult result) {
-    ErasureValidator.validate(
-        valuesErased,
-        context.isBusinessUnit(),
-        context.proposal().basis(),
-        caseFile.journal(),
-        result);
-    if (context.isBusinessUnit()) {
-      ScrutinyValidator.validateErasure(valuesErased, context, result);
-      result.addViolation(RetentionValidator.heldInCase(caseFile.journal()));
-    }
-  }
-
-  /** Validates the scheduling, extension and completion of steps. */
-  private static void validateProgress(
-      ProgressEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
-    if (event instanceof StepDone stepDone) {
-      ObligationValidator.validate(stepDone, context, caseFile, result);
-    } else if (event instanceof NoticeSent noticeSent) {
-      NoticeValidator.validate(noticeSent, context, caseFile, result);
-    } else if (event instanceof DecisionScheduled sittingPlanned) {
-      SchedulingValidator.validate(sittingPlanned, context, result);
-    } else if (event instanceof ProgressEvent.PackSent) {
-      if (!context.authority().isBusinessUnit(context.proposal().by().person())) {
-        result.addViolation(Reason.integrity("pack", "Only the business unit can send a pack."));
-      }
-    } else if (event instanceof StepDatePlanned dayPlanned) {
-      SchedulingValidator.validateDay(dayPlanned, context, result);
-    } else if (event instanceof DecisionUnscheduled sittingCalledOff) {
-      SchedulingValidator.validateCancellation(sittingCalledOff, context, caseFile, result);
-    } else if (event instanceof DeadlineExtended extended) {
-      ExtensionValidator.validate(extended, context, caseFile, result);
-    } else {
-      throw new IllegalArgumentException("No validation for " + event.getClass());
-    }
-  }
-
-  /** Validates decisions, endorsements and disagreements. */
-  private static void validateDecision(
-      DecisionEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
-    if (event instanceof DecisionMade decisionMade) {
-      DecisionValidator.validate(decisionMade, context, caseFile, result);
-    } else if (event instanceof EndorsementGiven endorsementGiven) {
-      EndorsementValidator.validate(endorsementGiven, context, caseFile, result);
-    } else if (event instanceof DisagreementRaised disagreementRaised) {
-      DisagreementValidator.raised(disagreementRaised, context, result);
-    } else if (event instanceof DisagreementEscalated disagreementEscalated) {
-      DisagreementValidator.escalated(disagreementEscalated, context, result);
-    } else if (event instanceof DisagreementSettled disagreementSettled) {
-      DisagreementValidator.settled(disagreementSettled, context, caseFile, result);
-    } else if (event instanceof AttendanceCorrected attendanceCorrected) {
-      validateAttendanceCorrection(attendanceCorrected, context, caseFile, result);
-    } else if (event instanceof MemberAgreed agreed) {
-      AgreementValidator.validate(agreed, context, caseFile, result);
-    } else {
-      throw new IllegalArgumentException("No validation for " + event.getClass());
-    }
-  }
-
-  /**
-   * This event accompanies a correction in the body's journal, which is where permission is
-   * checked.
-   */
-  private static void validateAttendanceCorrection(
-      AttendanceCorrected attendanceCorrected,
-      CaseContext context,
-      CaseFile caseFile,
-      ValidationResult result) {
-    boolean recordedAtItem =
-        caseFile.journal().stream()
-            .flatMap(e -> e.event().basedOnSitting().stream())
-            .anyMatch(
-                s ->
-                    s.isOf(
-                        attendanceCorrected.body(),
-                        attendanceCorrected.meeting(),
-                        attendanceCorrected.item()));
-    if (!recordedAtItem) {
-      result.addViolation(
-          Reason.integrity("item", "Nothing was recorded in this case at that agenda item."));
-    }
-    result.addViolation(context.outsiderRefusal());
   }
 }
