@@ -15,6 +15,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AgencyRequestValidator;
 import org.candour.engine.validation.Strictness;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates requests to agencies. */
@@ -59,8 +60,7 @@ final class AgencyEventValidator {
     Set<String> known = context.framework().knownAgencies();
     agenciesNamed.agencies().stream()
         .filter(a -> !known.contains(a))
-        .forEach(
-            a -> result.addViolation(CaseEventValidator.unknown(a, "agencies", known, "agency")));
+        .forEach(a -> result.addViolation(UnknownIds.refusal(a, "agencies", known, "agency")));
   }
 
   /**

@@ -23,6 +23,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -156,8 +157,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
         .filter(id -> !known.contains(id))
         .forEach(
             id ->
-                result.addViolation(
-                    CaseEventValidator.unknown(id, "declarations", known, "declaration")));
+                result.addViolation(UnknownIds.refusal(id, "declarations", known, "declaration")));
     if (!isCaller(declarationsMade.person()) && !context.isBusinessUnit()) {
       result.addViolation(
           Reason.authority("You cannot make a declaration for another person.")

@@ -28,6 +28,7 @@ import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Strictness;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -201,7 +202,7 @@ record CaseContext(
     Optional<StepStatus> step = review.step(id);
     if (step.isEmpty()) {
       result.addViolation(
-          CaseEventValidator.unknown(id, "step", review.type().byId().keySet(), "step")
+          UnknownIds.refusal(id, "step", review.type().byId().keySet(), "step")
               .withRemedy(
                   review.type().isOfCase()
                       ? "Select one of the case’s own tasks, or select the review that it belongs to."

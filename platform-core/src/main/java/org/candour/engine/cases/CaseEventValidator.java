@@ -1,10 +1,6 @@
 package org.candour.engine.cases;
 
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
@@ -17,53 +13,37 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.DecisionEvent.DecisionMade;
-import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
-import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.FurtherReferralEvent;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.ProgressEvent.NoticeSent;
-import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
-import org.candour.domain.pathway.Owner;
-import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.rule.SpellingSuggester;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.actions.ActionValidator;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.casemigration.CaseMigrationValidator;
 import org.candour.engine.family.SeenSubjects;
-import org.candour.engine.files.AttachmentValidator;
-import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.retention.RetentionValidator;
-import org.candour.engine.validation.SeparationOfDuties;
 import org.candour.engine.validation.ValidationResult;
 
 /**
  * Validates a case event: first the checks common to all events, then those of the event's feature.
  * Uses an {@code instanceof} chain because Java 17 cannot switch over a sealed type.
  */
-public final class CaseEventValidator {
+final class CaseEventValidator {
   private CaseEventValidator() {}
 
   static void validate(
@@ -85,20 +65,7 @@ public final class CaseEventValidator {
       result.addViolation(erased);
       return;
     }
-    if (event instanceof StepDone
-        || event instanceof DecisionMade
-        || event instanceof EndorsementGiven
-        || (event instanceof MemberAgreed agreed && MemberResponses.isResponse(agreed))
-        || event instanceof NoticeSent) {
-      (event instanceof MemberAgreed agreed
-              ? Optional.of(new ReviewStepKey(agreed.review(), agreed.step()))
-              : ReviewStepKey.from(event))
-          .ifPresent(
-              key -> {
-                checkSeparationOfDuties(key, context, caseFile, result);
-                ReportValidator.validateSending(key, context, result);
-              });
-    }
+    StepGuardValidator.validate(event, context, caseFile, result);
     MatterValidator.validateClosing(event, context, result);
     AuditValidator.validateProgress(event, context, caseFile, result);
     (event instanceof FileAttached file ? file.of() : ReviewStepKey.from(event))
@@ -174,18 +141,7 @@ public final class CaseEventValidator {
       new RetentionValidator(context.authority(), context.proposal(), result)
           .validate(retentionEvent, caseFile.journal(), context.assessment());
     } else if (event instanceof FileAttached fileAttached) {
-      if (fileAttached.agency().isPresent() && context.onlyLeadsContact()) {
-        result.addViolation(
-            Reason.authority("You do not represent that agency in this case.")
-                .withRemedy("Ask its contact to attach the file."));
-      }
-      new AttachmentValidator(context.authority(), context.proposal().by().person(), result)
-          .validate(
-              fileAttached,
-              context.assessment(),
-              context.framework(),
-              caseFile.journal(),
-              context::outsiderRefusal);
+      CaseAttachmentValidator.validate(fileAttached, context, caseFile, result);
     } else if (event instanceof CaseMigrated version) {
       CaseMigrationValidator.validate(
           version,
@@ -200,80 +156,5 @@ public final class CaseEventValidator {
           Reason.integrity(
               "what", "This must be recorded against a group or meeting, not a case."));
     }
-  }
-
-  /**
-   * Enforces separation of duties: a step may require a different person from the one who took
-   * another step or made the referral.
-   */
-  private static void checkSeparationOfDuties(
-      ReviewStepKey key, CaseContext context, CaseFile caseFile, ValidationResult result) {
-    Optional<ReviewStatus> review = context.assessment().review(key.review());
-    Optional<StepStatus> taken = review.flatMap(reviewStatus -> reviewStatus.step(key.step()));
-    if (taken.isEmpty()) {
-      return;
-    }
-    SeparationOfDuties separation =
-        new SeparationOfDuties(taken.get().step(), context.authority(), context.proposal());
-    for (StepGuard.Separation apart : taken.get().step().guard().separations()) {
-      Optional<StepStatus> earlier = apart.step().flatMap(id -> review.get().step(id));
-      String earlierActor =
-          earlier
-              .map(
-                  step ->
-                      (step.step().owner() instanceof Owner.OfBody
-                              ? "those who took part in “"
-                              : "the person who completed “")
-                          + step.step().name()
-                          + "”")
-              .orElse("the person who made the referral");
-      Optional<Long> sequence =
-          apart.step().isPresent()
-              ? earlier.flatMap(StepStatus::sequence)
-              : caseFile.journal().stream()
-                  .filter(
-                      entry ->
-                          entry.effective()
-                              && entry.event() instanceof ReviewOpened reviewOpened
-                              && reviewOpened.review().equals(key.review()))
-                  .map(JournalEntry::sequence)
-                  .findFirst();
-      sequence
-          .flatMap(sequenceNumber -> SeparationOfDuties.entryAt(sequenceNumber, caseFile.journal()))
-          .ifPresent(
-              entry ->
-                  separation.validate(
-                      apart, entry, membersWhoAgreed(entry, caseFile), earlierActor, result));
-    }
-  }
-
-  private static Set<PersonId> membersWhoAgreed(JournalEntry taken, CaseFile caseFile) {
-    Optional<ReviewStepKey> step = ReviewStepKey.from(taken.event());
-    return caseFile.journal().stream()
-        .filter(
-            entry ->
-                entry.event() instanceof MemberAgreed agreed
-                    && MemberResponses.isResponse(agreed)
-                    && step.equals(Optional.of(new ReviewStepKey(agreed.review(), agreed.step()))))
-        .map(entry -> entry.metadata().by().person())
-        .collect(Collectors.toSet());
-  }
-
-  /** Refuses future dates in facts, unless the framework allows them. */
-  static void checkNotInFuture(
-      Map<String, Value> facts, CaseContext context, ValidationResult result) {
-    facts.forEach(
-        (id, value) ->
-            Optional.ofNullable(context.framework().facts().get(id))
-                .flatMap(field -> field.validateNotInFuture(value, context.proposal().now()))
-                .ifPresent(result::addViolation));
-  }
-
-  /**
-   * Builds the refusal for an id that the framework does not define, suggesting the closest match.
-   */
-  public static Reason unknown(String id, String field, Set<String> known, String noun) {
-    String nearest = SpellingSuggester.didYouMean(id, known).map(" "::concat).orElse("");
-    return Reason.input(field, "The policy has no " + noun + " called “" + id + "”." + nearest);
   }
 }

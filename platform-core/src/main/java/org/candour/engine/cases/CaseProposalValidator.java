@@ -79,7 +79,7 @@ public record CaseProposalValidator(
       CaseEventValidator.validate(event, context, then, readership, result);
       validateSitting(event, context, readership, result);
       new DocumentValidator(withKnownFacts, then.journal(), result).validate(event);
-      CaseEventValidator.checkNotInFuture(answered, context, result);
+      ReviewEventValidator.checkNotInFuture(answered, context, result);
       ReplacedFactValidator.validate(event, assessment.facts(), context, result);
       EventOrderValidator.validate(event, context, then, result);
       refused.addAll(result.refusals(override));

@@ -17,6 +17,7 @@ import org.candour.engine.documents.DocumentRoles;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.validation.NarrativeCheck;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates sending a draft for comment, a comment, and the author's answer to it. */
@@ -110,8 +111,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
   private void validateAgency(String agency) {
     if (!context.framework().knowsAgency(agency)) {
       result.addViolation(
-          CaseEventValidator.unknown(
-              agency, "agency", context.framework().agencies().keySet(), "agency"));
+          UnknownIds.refusal(agency, "agency", context.framework().agencies().keySet(), "agency"));
     } else if (!context.isBusinessUnit() && !context.worksFor(agency)) {
       result.addViolation(Reason.authority("You can only comment for your own agency."));
     }

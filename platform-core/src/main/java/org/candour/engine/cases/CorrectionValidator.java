@@ -194,7 +194,7 @@ final class CorrectionValidator {
                   f.validate(
                       corrected.answers().getOrDefault(corrected.field(), new Value.NotKnown())))
           .ifPresent(result::addViolation);
-      CaseEventValidator.checkNotInFuture(corrected.answers(), context, result);
+      ReviewEventValidator.checkNotInFuture(corrected.answers(), context, result);
     } else {
       questions(event, context).stream()
           .filter(a -> a.field().id().equals(corrected.field()))

@@ -18,6 +18,7 @@ import org.candour.engine.learning.Course;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.LearningMeeting;
 import org.candour.engine.learning.ReviewFinding;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates findings, bulletins, learning events and courses. */
@@ -119,8 +120,7 @@ record LearningValidator(
           .filter(agency -> !known.contains(agency))
           .forEach(
               agency ->
-                  result.addViolation(
-                      CaseEventValidator.unknown(agency, "agencies", known, "agency")));
+                  result.addViolation(UnknownIds.refusal(agency, "agencies", known, "agency")));
     } else if (event instanceof LearningEvent.LearningMeetingCancelled cancelled) {
       planned(journal, event, cancelled.meeting());
     } else if (event instanceof LearningEvent.LearningMeetingHeld held) {

@@ -26,6 +26,7 @@ import org.candour.engine.commission.Commission;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReturnContent;
 import org.candour.engine.reports.SendingRule;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates recording a duty as done. Lateness is flagged, never refused. */
@@ -279,7 +280,7 @@ final class ObligationValidator {
       result.addViolation(Reason.input("agency", "Select the agency that this is from."));
     } else if (!context.framework().knowsAgency(agency.get())) {
       result.addViolation(
-          CaseEventValidator.unknown(
+          UnknownIds.refusal(
               agency.get(), "agency", context.framework().agencies().keySet(), "agency"));
     } else {
       String name = context.framework().register().agencyName(agency.get());

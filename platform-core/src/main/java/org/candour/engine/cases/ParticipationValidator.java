@@ -10,6 +10,7 @@ import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.AccessRecord.Representatives;
 import org.candour.engine.participants.CaseParticipants;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -81,7 +82,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
   private boolean requireKnownAgency(String agency) {
     Set<String> all = context.framework().knownAgencies();
     if (!all.contains(agency)) {
-      result.addViolation(CaseEventValidator.unknown(agency, "agency", all, "agency"));
+      result.addViolation(UnknownIds.refusal(agency, "agency", all, "agency"));
     }
     return all.contains(agency);
   }

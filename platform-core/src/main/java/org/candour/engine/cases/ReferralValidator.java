@@ -30,6 +30,7 @@ import org.candour.engine.documents.Gaps;
 import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.validation.FactsAnswered;
 import org.candour.engine.validation.Strictness;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -44,8 +45,7 @@ public final class ReferralValidator {
     ReviewType type = types.get(reviewOpened.type());
     if (type == null) {
       result.addViolation(
-          CaseEventValidator.unknown(
-              reviewOpened.type(), "type", types.keySet(), "type of review"));
+          UnknownIds.refusal(reviewOpened.type(), "type", types.keySet(), "type of review"));
       return;
     }
     MatterValidator.validateOpening(reviewOpened, type, context, result);
@@ -101,8 +101,7 @@ public final class ReferralValidator {
   private static void validateAgency(String agency, CaseContext context, ValidationResult result) {
     if (!context.framework().agencies().containsKey(agency)) {
       result.addViolation(
-          CaseEventValidator.unknown(
-              agency, "agency", context.framework().agencies().keySet(), "agency"));
+          UnknownIds.refusal(agency, "agency", context.framework().agencies().keySet(), "agency"));
     } else if (!context.isBusinessUnit() && !context.worksFor(agency)) {
       // Anyone can try an id, and must not learn from this who is in the directory.
       String name =

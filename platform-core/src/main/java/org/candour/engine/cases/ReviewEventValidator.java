@@ -1,6 +1,7 @@
 package org.candour.engine.cases;
 
 import java.util.Map;
+import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.JournalEvent;
@@ -10,6 +11,7 @@ import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -62,12 +64,22 @@ final class ReviewEventValidator {
         (id, value) -> {
           Field field = known.get(id);
           if (field == null) {
-            result.addViolation(CaseEventValidator.unknown(id, id, known.keySet(), "fact"));
+            result.addViolation(UnknownIds.refusal(id, id, known.keySet(), "fact"));
           } else {
             result.addViolation(field.validate(value));
           }
         });
-    CaseEventValidator.checkNotInFuture(answers, context, result);
+    checkNotInFuture(answers, context, result);
+  }
+
+  /** Refuses future dates in facts, unless the framework allows them. */
+  static void checkNotInFuture(
+      Map<String, Value> facts, CaseContext context, ValidationResult result) {
+    facts.forEach(
+        (id, value) ->
+            Optional.ofNullable(context.framework().facts().get(id))
+                .flatMap(field -> field.validateNotInFuture(value, context.proposal().now()))
+                .ifPresent(result::addViolation));
   }
 
   /** Outside a referral, only those who read the case's details may change them. */

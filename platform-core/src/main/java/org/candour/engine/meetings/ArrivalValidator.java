@@ -15,7 +15,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.cases.CaseEventValidator;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -39,8 +39,7 @@ record ArrivalValidator(
     arrived
         .agency()
         .filter(a -> !agencies.contains(a))
-        .ifPresent(
-            a -> result.addViolation(CaseEventValidator.unknown(a, "agency", agencies, "agency")));
+        .ifPresent(a -> result.addViolation(UnknownIds.refusal(a, "agency", agencies, "agency")));
     if (arrived.as().seated()) {
       validateSeat();
     }
@@ -51,7 +50,7 @@ record ArrivalValidator(
     Set<String> seats = body.seats().stream().map(Seat::id).collect(Collectors.toSet());
     Optional<String> unknown = arrived.seat().filter(s -> !seats.contains(s));
     if (unknown.isPresent()) {
-      result.addViolation(CaseEventValidator.unknown(unknown.get(), "seat", seats, "seat"));
+      result.addViolation(UnknownIds.refusal(unknown.get(), "seat", seats, "seat"));
       return;
     }
     LocalDate day = meeting.startsAt().day();

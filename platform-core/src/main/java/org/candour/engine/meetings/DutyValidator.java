@@ -21,10 +21,10 @@ import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.cases.CaseEventValidator;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -54,7 +54,7 @@ record DutyValidator(
             .filter(d -> d.body().orElse(BodyFile.NO_BODY).equals(bodyFile.body()));
     if (duty.isEmpty()) {
       result.addViolation(
-          CaseEventValidator.unknown(dutyDone.duty(), "duty", framework.duties().keySet(), "duty"));
+          UnknownIds.refusal(dutyDone.duty(), "duty", framework.duties().keySet(), "duty"));
       return;
     }
     requirePermissionToComplete(duty.get());

@@ -27,8 +27,8 @@ import org.candour.domain.time.PartialDate;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.cases.CaseEventValidator;
 import org.candour.engine.cases.EventOrderValidator;
+import org.candour.engine.validation.UnknownIds;
 
 /** Refuses only what cannot have happened. The procedure is not applied to work done elsewhere. */
 record PastWorkValidator(UnderWayOutline outline, PastWork work, Instant now) {
@@ -70,9 +70,7 @@ record PastWorkValidator(UnderWayOutline outline, PastWork work, Instant now) {
         outline.stages().stream().map(UnderWayOutline.Stage::name).collect(Collectors.toSet());
     work.finishedStages().stream()
         .filter(name -> !stages.contains(name))
-        .forEach(
-            name ->
-                reasons.add(CaseEventValidator.unknown(name, "finishedStages", stages, "stage")));
+        .forEach(name -> reasons.add(UnknownIds.refusal(name, "finishedStages", stages, "stage")));
     return reasons;
   }
 

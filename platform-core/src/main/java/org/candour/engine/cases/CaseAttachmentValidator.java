@@ -1,0 +1,30 @@
+package org.candour.engine.cases;
+
+import org.candour.domain.journal.FileEvent.FileAttached;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.files.AttachmentValidator;
+import org.candour.engine.validation.ValidationResult;
+
+/**
+ * Validates a file attached to a case, where the caller must represent any agency that it is for.
+ */
+final class CaseAttachmentValidator {
+  private CaseAttachmentValidator() {}
+
+  static void validate(
+      FileAttached fileAttached, CaseContext context, CaseFile caseFile, ValidationResult result) {
+    if (fileAttached.agency().isPresent() && context.onlyLeadsContact()) {
+      result.addViolation(
+          Reason.authority("You do not represent that agency in this case.")
+              .withRemedy("Ask its contact to attach the file."));
+    }
+    new AttachmentValidator(context.authority(), context.proposal().by().person(), result)
+        .validate(
+            fileAttached,
+            context.assessment(),
+            context.framework(),
+            caseFile.journal(),
+            context::outsiderRefusal);
+  }
+}
