@@ -8,6 +8,9 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +62,7 @@ class ReleasedDataIT {
     Release.assertVerifies(database, home.resolve("heads"));
   }
 
-  /** This export lacks the files of unsent referrals, and the import re-encrypts the file keys. */
+  /** The import re-encrypts the file keys, so this export is read instead of compared. */
   @Test
   void opens_whole_from_the_newest_export() throws Exception {
     run("import", Release.PREVIOUS.folder().resolve(EXPORTED + ".zip").toString());
@@ -121,11 +124,23 @@ class ReleasedDataIT {
           .as("exit code of import")
           .isZero();
       original.copyFrom(migrated(release), List.of(EXPORTED));
+      deleteUnsentFiles(original);
       Map<String, String> tables = original.checksums();
       // An export leaves out the tables of work in progress, such as queued emails.
       tables.keySet().removeIf(table -> !Files.exists(zip.getPath("rows", table + ".jsonl")));
       assertThat(tables).containsKeys("journal_entry", "personal_value", "file_piece");
       assertThat(imported.checksums()).containsAllEntriesOf(tables);
+    }
+  }
+
+  /** An export leaves out the files of referrals that have not been sent. */
+  private static void deleteUnsentFiles(TestDatabase database) throws SQLException {
+    String unsent = " in (select file from referral_draft_file)";
+    try (Connection connection = database.connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute("set foreign_key_checks = 0");
+      statement.execute("delete from file_piece where file" + unsent);
+      statement.execute("delete from attached_file where id" + unsent);
     }
   }
 
