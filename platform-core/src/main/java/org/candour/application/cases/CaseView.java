@@ -234,8 +234,10 @@ public record CaseView(
   /** Returns the case without some of what is restricted. */
   public CaseView without(RestrictedContent restricted) {
     Set<Long> redacted = new HashSet<>(redacted());
-    redacted.addAll(restricted.redactedSequences());
-    Journal rest = restricted.removeFrom(history);
+    Journal rest = Journal.of(history).part(restricted.removeFrom(history));
+    restricted.redactedSequences().stream()
+        .filter(sequence -> rest.find(sequence).isPresent())
+        .forEach(redacted::add);
     return new CaseView(
         caller,
         id,

@@ -270,12 +270,14 @@ public record CaseViewBuilder(RequestContext request) {
         || RetentionStatus.ended(whole).isPresent()) {
       return visible.journal();
     }
-    return Stream.concat(
-            visible.journal().stream(),
-            links.stream()
-                .filter(entry -> readsLinked(((CaseLinkEvent) entry.event()).reference())))
-        .sorted(Comparator.comparingLong(JournalEntry::sequence))
-        .toList();
+    return Journal.of(whole)
+        .part(
+            Stream.concat(
+                    visible.journal().stream(),
+                    links.stream()
+                        .filter(entry -> readsLinked(((CaseLinkEvent) entry.event()).reference())))
+                .sorted(Comparator.comparingLong(JournalEntry::sequence))
+                .toList());
   }
 
   private boolean readsLinked(String reference) {

@@ -93,9 +93,13 @@ public record CaseVisibilityFilter(
     RestrictedContent hidden =
         RestrictedContent.in(caseFile.journal()).except(reader::readsRestricted);
     // Withholding an address from those who typed it would tell them that it is the unsafe one.
-    return reader.reads(ReviewType.OF_CASE) || reader.handlesContacts()
+    return readsAddresses(reader)
         ? hidden.exceptAddresses()
         : hidden.exceptAddressesIn(reader::isSourceOf);
+  }
+
+  private static boolean readsAddresses(CaseReader reader) {
+    return reader.reads(ReviewType.OF_CASE) || reader.handlesContacts();
   }
 
   /**
@@ -130,9 +134,11 @@ public record CaseVisibilityFilter(
     if (!limited.isEmpty()) {
       withheld.add(LEAST_DISCLOSURE);
     }
+    // Anyone else has had the whole case's protections applied, and is left with their own words.
+    Journal shown = readsAddresses(reader) ? caseFile.journal().part(visible) : visible;
     return new VisibleCase(
         narrowed,
-        visible,
+        shown,
         unseen,
         withheld,
         redacted,

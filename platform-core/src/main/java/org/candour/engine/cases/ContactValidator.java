@@ -27,6 +27,7 @@ import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.Promise;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.ContactHandlers;
 import org.candour.engine.validation.Authority;
@@ -129,6 +130,12 @@ record ContactValidator(
       requireText(details, ContactFields.NAME, "Enter the practitioner’s name.");
     } else if (details.answers().isEmpty()) {
       refuse("details", "Enter at least one detail.");
+    }
+    Value hide = details.answers().get(FamilyFields.HIDE_ADDRESS);
+    if (hide != null && !hide.equals(new Value.YesNo(true)) && !context.isBusinessUnit()) {
+      refuse(
+          FamilyFields.HIDE_ADDRESS,
+          "Only the business unit can say that an address is safe to share. Select yes, and ask them to change it.");
     }
     if (details.answers().get(ContactFields.DATE_TO_AVOID) instanceof Value.Partly) {
       refuse(ContactFields.DATE_TO_AVOID, "Enter the day, month and year of the date to avoid.");

@@ -8,6 +8,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.family.FamilyFields;
 
 /** The questions about contact with families and practitioners, the same in every framework. */
 public final class ContactFields {
@@ -61,6 +62,7 @@ public final class ContactFields {
               SAFETY_WARNING,
               "Safety warning",
               "Any risk to them, or to the person who contacts them"),
+          FamilyFields.HIDE_ADDRESS_FIELD,
           new Field(
               DATE_TO_AVOID,
               "Another date to avoid each year",

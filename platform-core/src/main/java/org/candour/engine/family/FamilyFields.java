@@ -31,6 +31,15 @@ public final class FamilyFields {
   public static final String DISABILITY = "disability";
   public static final String NOTE = "note";
   public static final String DO_NOT_CONTACT = "do-not-contact";
+  public static final String HIDE_ADDRESS = "hide-address";
+
+  /** Asked with the family's details and with contact details. The latest answer stands. */
+  public static final Field HIDE_ADDRESS_FIELD =
+      field(
+          HIDE_ADDRESS,
+          "Would anyone be in danger if this address were known?",
+          "",
+          FieldKind.YES_NO);
 
   /** The {@link #STATUS} of a person who has died. */
   public static final String DIED = "died";
@@ -88,7 +97,7 @@ public final class FamilyFields {
           choice(SEX, "Sex", Arrays.stream(Sex.values()).map(Sex::option).toList()),
           choice(ETHNICITY, "Ethnicity", ETHNIC_GROUPS),
           field(DISABILITY, "Health or disability", "", FieldKind.TEXT),
-          field(NOTE, "Note", "For example, where they are living now", FieldKind.TEXT));
+          field(NOTE, "Note", "", FieldKind.TEXT));
 
   /** The details of the subject that a framework can ask for as facts. */
   private static final Map<String, Meaning> SUBJECT_FACTS =
@@ -109,7 +118,9 @@ public final class FamilyFields {
   private static final Field NO_CONTACT =
       field(DO_NOT_CONTACT, "Do not contact", "", FieldKind.YES_NO);
   private static final List<Field> OF_SUBJECT =
-      Stream.concat(COMMON.stream(), Stream.of(ALIASES, DATE_OF_DEATH, NO_CONTACT)).toList();
+      Stream.concat(
+              COMMON.stream(), Stream.of(ALIASES, DATE_OF_DEATH, NO_CONTACT, HIDE_ADDRESS_FIELD))
+          .toList();
 
   private FamilyFields() {}
 
@@ -176,6 +187,7 @@ public final class FamilyFields {
                     FieldKind.YES_NO)));
     fields.addAll(COMMON);
     fields.add(NO_CONTACT);
+    fields.add(HIDE_ADDRESS_FIELD);
     return List.copyOf(fields);
   }
 

@@ -77,7 +77,8 @@ public final class RestrictedContent {
    * Reads the latest restriction of each return. It covers corrections, and every version of a
    * file.
    */
-  public static RestrictedContent in(List<JournalEntry> journal) {
+  public static RestrictedContent in(List<JournalEntry> entries) {
+    Journal journal = Journal.of(entries).whole();
     Map<Long, ReturnEvent.ReturnRestricted> byEntry = new HashMap<>();
     for (ReturnEvent.ReturnRestricted restriction : latest(journal)) {
       versionsOf(filesOf(restriction, journal), journal)

@@ -30,12 +30,12 @@ import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * The answers that say where a person with a safety warning lives: their own address, their
- * household's, and any that may be the same place. Once recorded, an answer stays protected until
- * the warning is lifted.
+ * The answers that say where a person with a hidden address lives: their own address, their
+ * household's, and any that may be the same place. Once recorded, an answer stays protected until a
+ * person reveals it. {@link PersonWarnings} says whose address is hidden.
  */
 public final class WarnedAddresses {
-  /** The details that protect a person's address. */
+  /** The details that hide a person's address, unless someone answers that it is safe. */
   public static final Set<String> WARNINGS =
       Set.of(FamilyFields.DO_NOT_CONTACT, ContactFields.SAFETY_WARNING);
 
@@ -51,11 +51,15 @@ public final class WarnedAddresses {
 
   private final List<Detail> addresses = new ArrayList<>();
   private final List<Detail> households = new ArrayList<>();
+  private final Map<String, PersonWarnings> people = new TreeMap<>();
+
+  /** The people whose address is hidden. */
   private final Set<String> warned = new TreeSet<>();
+
   private final Set<Whereabouts> covered = new LinkedHashSet<>();
 
   public WarnedAddresses(Journal journal, Meanings meanings) {
-    this(journal, (Predicate<String>) fact -> meanings.of(fact).locatesSubject());
+    this(journal.whole(), (Predicate<String>) fact -> meanings.of(fact).locatesSubject());
   }
 
   /**
@@ -76,8 +80,7 @@ public final class WarnedAddresses {
   /** Whether a case has recorded a warning for anyone, even if it has been lifted. */
   public static boolean everWarned(Journal journal) {
     return journal.stream()
-        .flatMap(entry -> WARNINGS.stream().map(entry.event().answers()::get))
-        .anyMatch(value -> value != null && warns(value.open()));
+        .anyMatch(entry -> PersonWarnings.NONE.after(entry.event().answers()).any());
   }
 
   /**
@@ -103,7 +106,7 @@ public final class WarnedAddresses {
   }
 
   private WarnedAddresses(Journal journal, Predicate<String> isAddressFact) {
-    List<Detail> warnings = new ArrayList<>();
+
     for (Detail detail : journal.active().flatMap(WarnedAddresses::details).toList()) {
       String field = detail.answer().field();
       boolean fact = holdsFacts(journal.find(detail.answer().place()).orElseThrow().event());
@@ -111,14 +114,11 @@ public final class WarnedAddresses {
         addresses.add(detail);
       } else if (!fact && field.equals(FamilyFields.HOUSEHOLD)) {
         households.add(detail);
-      } else if (!fact && WARNINGS.contains(field)) {
-        warnings.add(detail);
       }
     }
-    latest(warnings, Long.MAX_VALUE)
-        .filter(warning -> warns(warning.value()))
-        .forEach(warning -> warned.add(warning.member()));
+    journal.active().map(KnownEntry::event).forEach(this::readWarnings);
     journal.active(FurtherReferralEvent.AboutPerson.class).forEach(this::followFamily);
+    people.keySet().stream().filter(person -> of(person).hidesAddress()).forEach(warned::add);
     carriedIn(journal).findAny().ifPresent(entry -> warned.add(IN_ANOTHER_CASE));
     journal
         .active(ProtectionsRecorded.class)
@@ -132,24 +132,37 @@ public final class WarnedAddresses {
     }
   }
 
+  private void readWarnings(JournalEvent event) {
+    memberOf(event)
+        .filter(member -> !holdsFacts(event))
+        .ifPresent(member -> people.put(member, of(member).after(event.answers())));
+  }
+
   /**
    * What a further referral says about a member of the family is protected while they have a
    * warning.
    */
   private void followFamily(FurtherReferralEvent.AboutPerson person) {
-    if (warned.contains(person.personId())) {
-      warned.add(person.mention());
-    } else {
-      warned.remove(person.mention());
-    }
+    people.put(person.mention(), of(person.personId()));
   }
 
+  /** Returns what this case records about the danger to or from one person. */
+  public PersonWarnings of(String person) {
+    return people.getOrDefault(person, PersonWarnings.NONE);
+  }
+
+  /** Whether a person has a mark, a warning or a hidden address. */
   public boolean hasWarning(String person) {
-    return warned.contains(person);
+    return warned.contains(person) || of(person).any();
   }
 
-  /** Whether anyone in the case has a warning. */
+  /** Whether anyone in the case has a mark, a warning or a hidden address. */
   public boolean hasWarnings() {
+    return hidesAny() || people.values().stream().anyMatch(PersonWarnings::any);
+  }
+
+  /** Whether the case hides anyone's address. */
+  public boolean hidesAny() {
     return !warned.isEmpty();
   }
 

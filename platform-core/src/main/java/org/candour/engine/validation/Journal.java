@@ -18,21 +18,41 @@ import org.jspecify.annotations.Nullable;
  * The entries of one journal, in order. It applies their corrections once, however often it is
  * asked.
  *
- * <p>The part of a journal that one person may see is a journal of its own, and shares nothing with
- * the whole.
+ * <p>The part of a journal that one person may see is a journal of its own. It can remember the
+ * {@linkplain #whole whole}, from which alone protections are worked out.
  */
 public final class Journal extends AbstractList<JournalEntry> implements RandomAccess {
   private final List<JournalEntry> entries;
   private volatile @Nullable List<KnownEntry> known;
   private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
 
+  private final @Nullable Journal whole;
+
   private Journal(List<JournalEntry> entries) {
+    this(entries, null);
+  }
+
+  private Journal(List<JournalEntry> entries, @Nullable Journal whole) {
     this.entries = List.copyOf(entries);
+    this.whole = whole;
   }
 
   /** Returns the same instance if the entries are already a journal. */
   public static Journal of(List<JournalEntry> entries) {
     return entries instanceof Journal journal ? journal : new Journal(entries);
+  }
+
+  /** Returns what a reader is shown of this journal, which is protected as the whole is. */
+  public Journal part(List<JournalEntry> shown) {
+    return new Journal(shown, whole());
+  }
+
+  /**
+   * Returns the journal of which this is a {@linkplain #part part}, or else this one. It is for
+   * working out what to withhold, and must never be shown.
+   */
+  public Journal whole() {
+    return whole == null ? this : whole;
   }
 
   /** Returns every entry with its corrections applied. */
@@ -56,7 +76,7 @@ public final class Journal extends AbstractList<JournalEntry> implements RandomA
   public Journal asOf(Instant instant) {
     for (int index = 0; index < entries.size(); index++) {
       if (entries.get(index).metadata().recorded().isAfter(instant)) {
-        return new Journal(entries.subList(0, index));
+        return new Journal(entries.subList(0, index), whole);
       }
     }
     return this;

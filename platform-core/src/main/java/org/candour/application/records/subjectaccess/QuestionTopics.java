@@ -21,7 +21,11 @@ final class QuestionTopics {
           Meaning.SCHOOL);
 
   private static final Set<String> WARNINGS =
-      Set.of(ContactFields.SAFETY_WARNING, ContactFields.LEFT_OUT, FamilyFields.DO_NOT_CONTACT);
+      Set.of(
+          ContactFields.SAFETY_WARNING,
+          ContactFields.LEFT_OUT,
+          FamilyFields.DO_NOT_CONTACT,
+          FamilyFields.HIDE_ADDRESS);
 
   private static final Set<String> WHEREABOUTS =
       Set.of(

@@ -327,7 +327,10 @@ record ReferralPersonForm(ReferralForm form, int number) {
             FamilyFields.ofSubject(form.framework()).stream()
                 .filter(
                     field ->
-                        !Set.of(FamilyFields.DIED_ON, FamilyFields.DO_NOT_CONTACT)
+                        !Set.of(
+                                FamilyFields.DIED_ON,
+                                FamilyFields.DO_NOT_CONTACT,
+                                FamilyFields.HIDE_ADDRESS)
                             .contains(field.id()))
                 .map(this::detail),
             Stream.of(detail(UNSAFE)))
