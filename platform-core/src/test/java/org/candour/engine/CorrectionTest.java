@@ -37,7 +37,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.cases.ScrutinyValidator;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.junit.jupiter.api.DisplayName;
@@ -199,8 +199,8 @@ class CorrectionTest {
     @Test
     void is_for_the_scrutineer_who_made_it() {
       CaseScenario withdrawn = noted.by(PeopleFixtures.SCRUTINEER).does(withdraws(note));
-      assertEquals(0, ScrutinyValidator.countNotes(withdrawn.caseFile().journal()));
-      assertEquals(1, ScrutinyValidator.countNotes(noted.caseFile().journal()));
+      assertEquals(0, Challenges.countNotes(withdrawn.caseFile().journal()));
+      assertEquals(1, Challenges.countNotes(noted.caseFile().journal()));
     }
   }
 

@@ -27,7 +27,7 @@ class ManualTest {
    */
   private static final Pattern COMMIT =
       Pattern.compile(
-          "(?<![0-9A-Za-z+=])(?!ed25519)(?=[a-f]*[0-9])([0-9a-f]{7}|[0-9a-f]{40})"
+          "(?<![0-9A-Za-z+=])(?<!JDK-)(?!ed25519)(?=[a-f]*[0-9])([0-9a-f]{7}|[0-9a-f]{40})"
               + "(?![0-9A-Za-z+=])");
 
   @Test

@@ -41,8 +41,8 @@ import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.retention.HoldRefusals;
 import org.candour.engine.retention.MeetingRecords;
-import org.candour.engine.retention.RetentionValidator;
 import org.candour.proof.ByteString;
 
 /** Handles commands on one meeting within a transaction. */
@@ -178,8 +178,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
       throw noSuchItem();
     }
     Optional<Reason> held =
-        RetentionValidator.heldInCase(
-            change().data().cases().load(caseId, now()).caseFile().journal());
+        HoldRefusals.inCase(change().data().cases().load(caseId, now()).caseFile().journal());
     if (held.isPresent() && change().caller().inBusinessUnit()) {
       throw RollbackException.refused(held.get());
     }

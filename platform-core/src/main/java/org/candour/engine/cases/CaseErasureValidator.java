@@ -2,7 +2,7 @@ package org.candour.engine.cases;
 
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.retention.RetentionValidator;
+import org.candour.engine.retention.HoldRefusals;
 import org.candour.engine.validation.ErasureValidator;
 import org.candour.engine.validation.ValidationResult;
 
@@ -20,7 +20,7 @@ final class CaseErasureValidator {
         result);
     if (context.isBusinessUnit()) {
       ScrutinyValidator.validateErasure(valuesErased, context, result);
-      result.addViolation(RetentionValidator.heldInCase(caseFile.journal()));
+      result.addViolation(HoldRefusals.inCase(caseFile.journal()));
     }
   }
 }

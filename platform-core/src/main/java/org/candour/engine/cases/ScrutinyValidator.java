@@ -15,7 +15,6 @@ import org.candour.engine.challenges.Challenge;
 import org.candour.engine.challenges.ChallengeRespondents;
 import org.candour.engine.challenges.ChallengeSubjects;
 import org.candour.engine.challenges.Challenges;
-import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -107,11 +106,6 @@ public final class ScrutinyValidator {
             reason, "A scrutineer’s challenge was erased before it was answered.");
       }
     }
-  }
-
-  /** Counts a case's current scrutineer's notes. */
-  public static int countNotes(Journal journal) {
-    return (int) journal.activeEntries(ScrutinyNoted.class).count();
   }
 
   private static void requireText(

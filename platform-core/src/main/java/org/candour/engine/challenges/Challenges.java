@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ScrutinyRules;
@@ -25,6 +26,11 @@ public record Challenges(Journal journal, Assessment assessment, FrameworkHistor
   public static Challenges in(CaseFile caseFile, Assessment assessment) {
     return new Challenges(
         caseFile.journal().asOf(assessment.knownAt()), assessment, caseFile.frameworks());
+  }
+
+  /** Counts a case's current scrutineer's notes. */
+  public static int countNotes(Journal journal) {
+    return (int) journal.activeEntries(ScrutinyNoted.class).count();
   }
 
   /** Returns those that have not been withdrawn, oldest first. */

@@ -114,7 +114,7 @@ public record RetentionValidator(Authority authority, Proposal proposal, Validat
         result.addViolation(refusal("This record is not under a legal hold."));
       }
     } else {
-      result.addViolation(status.hold().map(RetentionValidator::onHoldReason));
+      result.addViolation(status.hold().map(HoldRefusals::of));
       result.addViolation(status.tooEarly(authority.day()));
       status
           .until()
@@ -137,11 +137,6 @@ public record RetentionValidator(Authority authority, Proposal proposal, Validat
     }
   }
 
-  /** Returns the refusal if a case is on hold. A hold protects its individual answers too. */
-  public static Optional<Reason> heldInCase(List<JournalEntry> journal) {
-    return RetentionStatus.hold(journal).map(RetentionValidator::onHoldReason);
-  }
-
   /** Returns a refusal for each meeting on hold that these values belong to. */
   public static List<Reason> heldInBody(ValuesErased event, List<JournalEntry> journal) {
     return heldAmong(event, MeetingRecords.in(journal).values());
@@ -156,22 +151,7 @@ public record RetentionValidator(Authority authority, Proposal proposal, Validat
     return records.stream()
         .filter(entries -> entries.stream().anyMatch(entry -> sequences.contains(entry.sequence())))
         .flatMap(entries -> RetentionStatus.hold(entries).stream())
-        .map(RetentionValidator::onHoldReason)
+        .map(HoldRefusals::of)
         .toList();
-  }
-
-  private static Reason onHoldReason(JournalEntry hold) {
-    String subject =
-        switch (hold.subject().kind()) {
-          case CASE -> "The case";
-          case PARTNERSHIP -> "This person’s record";
-          default -> "The meeting";
-        };
-    return refusal(
-            subject
-                + " has been under a legal hold since "
-                + LondonTime.format(hold.metadata().happened().day())
-                + ", so it cannot be erased.")
-        .withRemedy("If the legal hold is no longer needed, lift it first.");
   }
 }

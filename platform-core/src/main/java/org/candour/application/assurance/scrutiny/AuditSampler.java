@@ -25,7 +25,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.AccessEngine;
-import org.candour.engine.cases.ScrutinyValidator;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFiguresCalculator;
@@ -173,7 +173,7 @@ public record AuditSampler(RequestContext request) {
         sample.number(file.reference()),
         reviews.stream().findFirst().map(ReviewFigures::received),
         reviews.stream().map(ReviewFigures::concept).distinct().toList(),
-        ScrutinyValidator.countNotes(file.caseFile().journal()));
+        Challenges.countNotes(file.caseFile().journal()));
   }
 
   private SampleView.Row row(JournalEntry entry, SampleDrawn sampleDrawn, boolean disclosed) {

@@ -26,9 +26,9 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.retention.HoldRefusals;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
-import org.candour.engine.retention.RetentionValidator;
 import org.candour.proof.ByteString;
 
 /**
@@ -126,7 +126,7 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
     boolean caseHeld =
         minutes
             .caseId()
-            .flatMap(id -> RetentionValidator.heldInCase(context.load(id).caseFile().journal()))
+            .flatMap(id -> HoldRefusals.inCase(context.load(id).caseFile().journal()))
             .isPresent();
     if (meetingHeld || caseHeld) {
       Reason held =

@@ -40,9 +40,9 @@ import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.PersonRecords;
+import org.candour.engine.retention.HoldRefusals;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
-import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 
@@ -146,9 +146,7 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
         && cases.stream()
             .filter(other -> !other.equals(caseId))
             .allMatch(
-                other ->
-                    RetentionValidator.heldInCase(request.load(other).caseFile().journal())
-                        .isEmpty());
+                other -> HoldRefusals.inCase(request.load(other).caseFile().journal()).isEmpty());
   }
 
   private Optional<CaseNotes> notes(RetainedRecordId.Meeting of, String caseId) {

@@ -77,7 +77,7 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
       case EARLIER_ACTIONS -> List.of(actions.earlier());
       case ATTENDANCE ->
           draft.isForEarlierClient()
-              ? List.of(new AttendanceTable(draft, section).build())
+              ? List.of(new PartnerAttendanceTable(draft, section).build())
               : List.of();
       case TRAINING -> List.of(business.training());
       case BOARD_PAPER -> BoardPaperTables.draft(draft, section, type);

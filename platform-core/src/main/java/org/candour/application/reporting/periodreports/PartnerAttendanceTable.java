@@ -19,7 +19,7 @@ import org.candour.engine.meetings.BodyFile;
  * Builds the table of each agency's attendance at the meetings of every group. No report prints it,
  * but API versions before 2027-01-02 can read it.
  */
-record AttendanceTable(DraftContext draft, PeriodReportTemplate.Section section) {
+record PartnerAttendanceTable(DraftContext draft, PeriodReportTemplate.Section section) {
   private record Tally(int expected, int attended) {
     Tally plus(Tally other) {
       return new Tally(expected + other.expected, attended + other.attended);
