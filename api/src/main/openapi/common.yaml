@@ -659,6 +659,8 @@ components:
             - facts-referred
             - case-note-added
             - matches-confirmed
+            - protection-carried
+            - protection-reviewed
             - protections-recorded
             - finding-recorded
             - finding-classified

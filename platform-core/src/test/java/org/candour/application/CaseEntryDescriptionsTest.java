@@ -52,6 +52,7 @@ import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProtectionEvent;
+import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -227,6 +228,8 @@ class CaseEntryDescriptionsTest {
       127 Delay recorded | Delayed for an inquest since 1 April 2026. To be reviewed by 1 April 2026.
       128 Delay reviewed | Delayed for an inquest since 1 April 2026. To be reviewed by 1 April 2026.
       129 Delay ended | Ended on 1 April 2026.
+      130 Protection copied from another record
+      131 Protection lifted
       """;
 
   private static List<JournalEvent> events() {
@@ -418,7 +421,13 @@ class CaseEntryDescriptionsTest {
         new ReviewEvent.ReviewEndedEarly("review-1", Optional.empty(), REASON),
         new DelayEvent.DelayStarted("r1", DelayKind.INQUEST, DAY, DAY, Map.of()),
         new DelayEvent.DelayReviewed("r1", DelayKind.INQUEST, DAY, DAY, Map.of()),
-        new DelayEvent.DelayEnded("r1", DAY));
+        new DelayEvent.DelayEnded("r1", DAY),
+        new ProtectionEvent.ProtectionCarried(
+            ProtectionKey.conflict(MO),
+            ProtectionEvent.Source.inCase("case-1", ProtectionKey.conflict(MO)),
+            ProtectionEvent.Ground.SAME_PERSON),
+        new ProtectionEvent.ProtectionReviewed(
+            ProtectionKey.conflict(MO), ProtectionEvent.Decision.LIFT, Map.of()));
   }
 
   private static Sitting sitting() {

@@ -35,7 +35,7 @@ class RetentionCoverageTest {
       ConflictDeclared ConflictEnded DecisionMade DisagreementEscalated DisagreementRaised
       DisagreementSettled EndorsementGiven DeadlineExtended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
-      ReferralAdded PersonReferred FactsReferred
+      ReferralAdded PersonReferred FactsReferred ProtectionReviewed
       SubjectRecorded ReviewEndedEarly DelayStarted DelayReviewed
       ReturnClosed ReturnUploaded MoreTimeRequested ColleagueProposed ReturnProposalAnswered
       ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered

@@ -1,9 +1,11 @@
 package org.candour.domain.journal;
 
 import java.util.List;
+import java.util.Map;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 
-/** An event that the service itself adds to a case, so that a protection outlasts its source. */
+/** What a case protects, where each copy came from, and what people have decided about it. */
 public sealed interface ProtectionEvent extends JournalEvent {
 
   /** One answer, by the sequence number of its entry and the id of its question. */
@@ -46,6 +48,65 @@ public sealed interface ProtectionEvent extends JournalEvent {
       quotations = List.copyOf(quotations);
       files = List.copyOf(files);
       addresses = List.copyOf(addresses);
+    }
+  }
+
+  /** The kind of record that a protection was copied from. */
+  @Stored
+  enum Origin {
+    CASE,
+    REFERRAL
+  }
+
+  /**
+   * The protection that another was copied from.
+   *
+   * @param id a case's id, or the reference of a referral that was waiting
+   */
+  @Stored
+  record Source(Origin origin, String id, ProtectionKey protection) {
+    public static Source inCase(String caseId, ProtectionKey protection) {
+      return new Source(Origin.CASE, caseId, protection);
+    }
+
+    public static Source inReferral(String reference, ProtectionKey protection) {
+      return new Source(Origin.REFERRAL, reference, protection);
+    }
+  }
+
+  /** Why a protection was copied. */
+  @Stored
+  enum Ground {
+    SAME_PERSON,
+    SAME_HOUSE,
+    LINK
+  }
+
+  /**
+   * The source of a copy. It follows the entry that puts the copy in force, and has no effect of
+   * its own. A copy with several sources has one for each.
+   */
+  @Stored("protection-carried")
+  record ProtectionCarried(ProtectionKey protection, Source source, Ground ground)
+      implements ProtectionEvent {}
+
+  /** What a person can decide about a protection. */
+  @Stored
+  enum Decision {
+    KEEP,
+    LIFT,
+    ALLOW
+  }
+
+  /** A person's decision about a protection, with their reason and any phrase that they allow. */
+  @Stored("protection-reviewed")
+  record ProtectionReviewed(ProtectionKey protection, Decision decision, Map<String, Value> answers)
+      implements ProtectionEvent {
+    public static final String REASON = "protection-reason";
+    public static final String PHRASE = "protection-phrase";
+
+    public ProtectionReviewed {
+      answers = Map.copyOf(answers);
     }
   }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.candour.domain.journal.ProtectionEvent.AnswerKey;
 import org.candour.domain.journal.ProtectionEvent.CopiedFile;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.QuotedWords;
+import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Verdict;
@@ -133,6 +135,26 @@ public final class RestrictedContent {
   /** Returns the sentences that are restricted here and can be sought in a related case. */
   public RestrictedWords ownSentences() {
     return exceptAddresses().except(BY_ANOTHER_RECORD::equals).words().distinctive();
+  }
+
+  /**
+   * Returns {@link #ownSentences} for each restricted answer, so that a copy can name its source.
+   */
+  public Map<ProtectionKey, RestrictedWords> ownSentencesByProtection() {
+    Map<ProtectionKey, RestrictedWords> sentences = new LinkedHashMap<>();
+    for (ReturnEvent.ReturnRestricted restriction : latest(source)) {
+      for (String question : new TreeSet<>(restriction.questions())) {
+        sentences.put(
+            ProtectionKey.restrictedAnswer(restriction, question),
+            quoted()
+                .words(
+                    answer ->
+                        answer.field().equals(question)
+                            && restriction.equals(byEntry.get(answer.place())))
+                .distinctive());
+      }
+    }
+    return sentences;
   }
 
   /** Returns where this case, apart from its returns, repeats a related case's sentences. */

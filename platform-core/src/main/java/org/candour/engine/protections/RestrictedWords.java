@@ -296,7 +296,7 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
     return runs;
   }
 
-  private static String normalise(String text) {
+  static String normalise(String text) {
     return new WordIndex(new ApparentText(text).text()).normalised();
   }
 

@@ -77,6 +77,17 @@ final class CaseEventFormatter {
     if (event instanceof AuditEvent auditEvent) {
       return new AuditEntryFormatter(names).text(auditEvent);
     }
+    if (event instanceof ProtectionEvent.ProtectionReviewed reviewed) {
+      return EntryText.of(
+          switch (reviewed.decision()) {
+            case KEEP -> "Protection checked and kept";
+            case LIFT -> "Protection lifted";
+            case ALLOW -> "Withheld words allowed";
+          });
+    }
+    if (event instanceof ProtectionEvent.ProtectionCarried) {
+      return EntryText.of("Protection copied from another record");
+    }
     if (event instanceof ProtectionEvent) {
       return EntryText.of("Restricted information or an address protected");
     }

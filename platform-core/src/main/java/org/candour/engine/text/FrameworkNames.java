@@ -21,6 +21,7 @@ import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.PastStep;
+import org.candour.domain.journal.ProtectionEvent.ProtectionReviewed;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
@@ -86,6 +87,8 @@ public final class FrameworkNames {
       case DecisionEvent.DISSENT -> "Reasons for dissent";
       case DisclosureEvent.MatchesConfirmed.REASON -> "Why the words can be shared";
       case NoteEvent.CaseNoteAdded.TEXT -> "Note";
+      case ProtectionReviewed.REASON -> "Reason";
+      case ProtectionReviewed.PHRASE -> "Words allowed";
       case CommentEvent.DraftCirculated.MESSAGE -> "Message";
       case CommentEvent.DraftCommented.WHERE -> "Page or paragraph";
       case CommentEvent.DraftCommented.TEXT -> "Comment";

@@ -326,7 +326,12 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ReviewEvent.CasePassedOn.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(RELEASE_1_2, ReviewEvent.ReviewEndedEarly.class)
-              .fallingBackTo(ReviewEvent.FactsRecorded.class));
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(
+                  UNRELEASED,
+                  ProtectionEvent.ProtectionCarried.class,
+                  ProtectionEvent.ProtectionReviewed.class)
+              .fallingBackTo(ProtectionEvent.ProtectionsRecorded.class));
 
   /** The version that introduced a code, and the code sent to older clients instead. */
   public record Fallback(LocalDate since, Object before) {}

@@ -45,6 +45,7 @@ public sealed interface Command
         PolicyDraftCommand,
         PolicyVersionCommand,
         SavePrivacyNotice,
+        ProtectionCommand,
         PublicationCommand,
         PublicReferralCommand,
         ReferralCommand,

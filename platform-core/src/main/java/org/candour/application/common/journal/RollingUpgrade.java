@@ -32,7 +32,8 @@ public final class RollingUpgrade {
   public static final String RELEASE_1_0_LEASE = "ready-2";
 
   /** The kinds of entry that no release has yet. */
-  public static final Set<Class<? extends JournalEvent>> NEW_EVENTS = Set.of();
+  public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
+      Set.of(ProtectionEvent.ProtectionCarried.class, ProtectionEvent.ProtectionReviewed.class);
 
   private static final Set<Class<? extends JournalEvent>> RELEASE_1_2_EVENTS =
       Set.of(ReviewEvent.ReviewEndedEarly.class);
