@@ -129,9 +129,9 @@ final class ExpectedData {
     return phrase.replace("\": ", "\":");
   }
 
-  /** The sample of 1.1.0 gives a list of objects only as far as the last one that it checks. */
+  /** Since 1.1.0, a sample gives a list of objects only as far as the last one that it checks. */
   private boolean givesOnlyTheStart(JsonNode list) {
-    return release == Release.JANUARY_1 && list.path(0).isObject();
+    return release.compareTo(Release.JANUARY_1) >= 0 && list.path(0).isObject();
   }
 
   /** An object may have gained fields. A list has the same items in the same order. */
