@@ -23,6 +23,7 @@ import org.candour.application.cases.matters.MatterService;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.shared.SharedNoteService;
 import org.candour.application.cases.overview.CaseOverviewService;
+import org.candour.application.cases.protections.ProtectionService;
 import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnService;
@@ -327,6 +328,11 @@ public class Casework {
   @Produces
   public CaseLinkService caseLinks() {
     return new CaseLinkService(runner, queries);
+  }
+
+  @Produces
+  public ProtectionService protections() {
+    return new ProtectionService(runner, queries);
   }
 
   @Produces

@@ -1,9 +1,15 @@
 package org.candour.deploy.simulation;
 
 import java.time.LocalDate;
+import org.candour.application.cases.protections.ProtectionService;
+import org.candour.application.cases.protections.ProtectionsView;
+import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ProtectionCommand;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.tasks.ProtectionTask;
 import org.candour.engine.tasks.Task;
 
 /** Does a task on the page that it leads to. It follows the web module's {@code TaskLinks}. */
@@ -21,7 +27,10 @@ final class TaskPages {
     return switch (visit.task().kind()) {
       case DO, CHECK_DELIVERY, APPROVE -> new StepWork(visit).perform();
       case CONFIRM_DETAILS -> new StepWork(visit).confirmDetails();
-      case RECHECK -> new StepWork(visit).reconsider();
+      case RECHECK ->
+          visit.task().step().equals(ProtectionTask.STEP)
+              ? keepProtections(visit)
+              : new StepWork(visit).reconsider();
       case REQUEST_RETURNS -> new ReturnWork(visit).request();
       case CHASE -> new ReturnWork(visit).chase();
       case RETURN, REPLY -> new ReturnWork(visit).send();
@@ -40,6 +49,23 @@ final class TaskPages {
       case WRITE_SECTION ->
           throw new AssertionError("Only a report on a period has requested sections.");
     };
+  }
+
+  private static String keepProtections(Visit visit) {
+    ProtectionService service = visit.casework().protections();
+    for (ProtectionsView.Row row :
+        service.view(visit.user(), visit.reference()).orElseThrow().rows()) {
+      if (!row.checked()
+          && !(service.execute(
+                  visit.user(),
+                  visit.reference(),
+                  new ProtectionCommand.KeepProtection(row.key()),
+                  CommandOptions.now())
+              instanceof Outcome.Done)) {
+        throw new Attempts.Refusal("A protection could not be kept.");
+      }
+    }
+    return "protections kept";
   }
 
   private static String endDelay(Visit visit) {

@@ -1,6 +1,7 @@
 package org.candour.application.cases;
 
 import java.util.List;
+import org.candour.application.cases.protections.LiftedSourceListener;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.meetings.agenda.AgendaRaiser;
 import org.candour.application.messaging.mail.AssignmentNotifier;
@@ -25,6 +26,7 @@ final class CaseListeners {
           new LearningProjector(),
           new AgendaProjector(),
           CaseListeners::protectSentReports,
+          LiftedSourceListener::follow,
           CaseListeners::enqueueMail,
           (context, update) ->
               ReturnNotifier.enqueue(

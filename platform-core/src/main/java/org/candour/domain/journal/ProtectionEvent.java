@@ -90,12 +90,14 @@ public sealed interface ProtectionEvent extends JournalEvent {
   record ProtectionCarried(ProtectionKey protection, Source source, Ground ground)
       implements ProtectionEvent {}
 
-  /** What a person can decide about a protection. */
+  /** What can be decided about a protection. */
   @Stored
   enum Decision {
     KEEP,
     LIFT,
-    ALLOW
+    ALLOW,
+    /** Only the service asks for this, when the source of a copy is lifted. */
+    CHECK_AGAIN
   }
 
   /** A person's decision about a protection, with their reason and any phrase that they allow. */

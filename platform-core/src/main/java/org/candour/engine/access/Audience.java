@@ -58,12 +58,15 @@ public enum Audience {
   /** The business unit and the scrutineer. Full readers see an erasure without its reason. */
   AUDITORS,
   /**
-   * The business unit and the scrutineer, because its existence says that a text matched a case.
+   * The business unit and the scrutineer, because its existence says that a text matched a case or
+   * that a person is protected.
    */
   CONFIRMATION,
   /** Full readers of both this case and the one that it names, which the application decides. */
   BOTH_CASES,
-  /** Only its author: a scrutineer's drafts and diary. */
+  /**
+   * Only its author: a scrutineer's drafts and diary, and the service's record of a copy's source.
+   */
   AUTHOR,
   /** Everyone in the partnership. Any free text is for the body's members and the auditors. */
   MEETING,

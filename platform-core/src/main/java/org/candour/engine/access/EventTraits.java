@@ -242,8 +242,8 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ProgressEvent.DecisionUnscheduled.class, DELIBERATION, NO_TEXT, ORIGINAL);
     row(ProgressEvent.DecisionScheduled.class, DELIBERATION, SHARED_IN_MATTER, ORIGINAL);
     row(ProgressEvent.StepDone.class, TASK, SHARED_IN_MATTER, ORIGINAL);
-    row(ProtectionEvent.ProtectionCarried.class, CONFLICT_MANAGERS, NO_TEXT, ORIGINAL);
-    row(ProtectionEvent.ProtectionReviewed.class, CONFLICT_MANAGERS, CONFINED, ORIGINAL);
+    row(ProtectionEvent.ProtectionCarried.class, AUTHOR, NO_TEXT, ORIGINAL);
+    row(ProtectionEvent.ProtectionReviewed.class, CONFIRMATION, CONFINED, ORIGINAL);
     row(ProtectionEvent.ProtectionsRecorded.class, REVIEW, NO_TEXT, ORIGINAL);
     row(PublicReferralEvent.PublicReferralHandled.class, AUDITORS, CONFINED, ORIGINAL);
     row(PublicReferralEvent.PublicReferralRedacted.class, AUDITORS, NO_TEXT, ORIGINAL);

@@ -52,7 +52,8 @@ final class CaseEventValidator {
       CaseFile caseFile,
       Readership readership,
       ValidationResult result) {
-    if (CaseClosureValidator.validateIfHandled(event, context, result)) {
+    if (ProtectionValidator.validateIfHandled(event, context, caseFile, result)
+        || CaseClosureValidator.validateIfHandled(event, context, result)) {
       return;
     }
     Optional<Reason> erased =

@@ -67,6 +67,12 @@ public final class PlacePhrases {
     return phrases;
   }
 
+  /** Whether a phrase is the name of a street and no more, so that it points to no one house. */
+  public static boolean isStreet(String phrase) {
+    List<String> name = words(phrase);
+    return phrase.chars().noneMatch(Character::isDigit) && streets(name).contains(name);
+  }
+
   /** Returns the postcode, and the street after each number in the address. */
   public static Set<List<String>> ofOneHouse(String address) {
     Set<List<String>> phrases = new LinkedHashSet<>();

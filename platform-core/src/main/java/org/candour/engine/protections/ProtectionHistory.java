@@ -9,6 +9,8 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProtectionEvent.Decision;
 import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
 import org.candour.domain.journal.ProtectionEvent.ProtectionReviewed;
+import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
+import org.candour.domain.journal.ProtectionEvent.QuotedWords;
 import org.candour.domain.journal.ProtectionEvent.Source;
 import org.candour.domain.journal.ProtectionKey;
 
@@ -50,13 +52,23 @@ public final class ProtectionHistory {
 
   /** Whether a person has ever lifted a protection here. The service must not set it again. */
   public boolean wasLifted(ProtectionKey protection) {
-    return latest(protection, Decision.LIFT).isPresent();
+    return sameRow(protection).stream().anyMatch(key -> latest(key, Decision.LIFT).isPresent());
   }
 
   /** Whether a person has lifted what was copied here from a source. */
   public boolean wasLifted(Source source) {
     return copies().stream()
         .anyMatch(copy -> copy.source().equals(source) && wasLifted(copy.protection()));
+  }
+
+  /** Returns the repeats of other records' words that a person has lifted here. */
+  public static List<QuotedWords> liftedQuotations(List<JournalEntry> journal) {
+    ProtectionHistory history = of(journal);
+    return journal.stream()
+        .filter(entry -> entry.event() instanceof ProtectionsRecorded)
+        .filter(entry -> history.wasLifted(ProtectionKey.quotation(entry.sequence())))
+        .flatMap(entry -> ((ProtectionsRecorded) entry.event()).quotations().stream())
+        .toList();
   }
 
   /** Whether a person has allowed a phrase, whatever its case, spacing and punctuation. */
@@ -66,11 +78,57 @@ public final class ProtectionHistory {
 
   /** Returns the normalised phrases allowed since the protection was last lifted. */
   Set<String> allowed(ProtectionKey protection) {
-    long lifted = latest(protection, Decision.LIFT).map(JournalEntry::sequence).orElse(0L);
-    return decisions(protection, Decision.ALLOW)
-        .filter(entry -> entry.sequence() > lifted)
+    return sameRow(protection).stream()
+        .flatMap(
+            key -> {
+              long lifted = sequenceOf(key, Decision.LIFT);
+              return decisions(key, Decision.ALLOW).filter(entry -> entry.sequence() > lifted);
+            })
         .map(entry -> RestrictedWords.normalise(entry.event().textOf(ProtectionReviewed.PHRASE)))
+        .filter(phrase -> !phrase.isBlank())
         .collect(Collectors.toSet());
+  }
+
+  boolean allowsAny() {
+    return entries.stream()
+        .anyMatch(
+            entry ->
+                entry.event() instanceof ProtectionReviewed reviewed
+                    && reviewed.decision() == Decision.ALLOW);
+  }
+
+  /** Each entry that records quotations has a key. Those with the same sources count as one. */
+  List<ProtectionKey> sameRow(ProtectionKey protection) {
+    Set<Source> sources = sourceSet(protection);
+    return protection.type() != ProtectionKey.Type.QUOTATION || sources.isEmpty()
+        ? List.of(protection)
+        : copies().stream()
+            .map(ProtectionCarried::protection)
+            .filter(key -> key.type() == protection.type())
+            .distinct()
+            .filter(key -> sourceSet(key).equals(sources))
+            .toList();
+  }
+
+  private Set<Source> sourceSet(ProtectionKey protection) {
+    return sourcesOf(protection).stream()
+        .map(ProtectionCarried::source)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the entries that give a protection's sources, from one entry on. */
+  Stream<JournalEntry> carriedSince(ProtectionKey protection, long sequence) {
+    return entries.stream()
+        .filter(
+            entry ->
+                entry.sequence() >= sequence
+                    && entry.event() instanceof ProtectionCarried copy
+                    && copy.protection().equals(protection));
+  }
+
+  /** Returns the sequence number of the {@link #latest} such decision, or 0 if there is none. */
+  long sequenceOf(ProtectionKey protection, Decision decision) {
+    return latest(protection, decision).map(JournalEntry::sequence).orElse(0L);
   }
 
   /** Returns the entry that last made a decision about a protection. */

@@ -213,7 +213,7 @@ public final class RestrictedContent {
         .reduce((earlier, later) -> later);
   }
 
-  private static Collection<ReturnEvent.ReturnRestricted> latest(List<JournalEntry> journal) {
+  static Collection<ReturnEvent.ReturnRestricted> latest(List<JournalEntry> journal) {
     if (journal.stream()
         .noneMatch(entry -> entry.event() instanceof ReturnEvent.ReturnRestricted)) {
       return List.of();
@@ -398,11 +398,31 @@ public final class RestrictedContent {
     return quotations().stream().map(quoted -> quoted.answer().place()).collect(Collectors.toSet());
   }
 
-  private RestrictedQuotations quoted() {
-    Set<AnswerKey> addresses = WarnedAddresses.in(source); // one derivation cannot start another
+  RestrictedQuotations quoted() {
+    // One derivation cannot start another.
+    Set<AnswerKey> addresses = WarnedAddresses.in(source);
+    ProtectionHistory history = ProtectionHistory.of(source);
+    AllowedPhrases allowed =
+        new AllowedPhrases(history, history.allowsAny() ? in(source).protections() : Map.of());
     return source.derive(
         RestrictedQuotations.class,
-        journal -> new RestrictedQuotations(journal, in(journal)::covers, addresses));
+        journal -> new RestrictedQuotations(journal, in(journal)::covers, addresses, allowed));
+  }
+
+  /** Returns the protections of each restricted answer and hidden address. */
+  Map<AnswerKey, Set<ProtectionKey>> protections() {
+    Map<AnswerKey, Set<ProtectionKey>> keys = WarnedAddresses.protectionsIn(source);
+    byEntry.forEach(
+        (sequence, restriction) -> {
+          if (!restriction.equals(BY_ANOTHER_RECORD)) {
+            for (String question : restriction.questions()) {
+              keys.put(
+                  new AnswerKey(sequence, question),
+                  Set.of(ProtectionKey.restrictedAnswer(restriction, question)));
+            }
+          }
+        });
+    return keys;
   }
 
   /** Returns the journal with {@link RestrictedWords#MARKER} in place of each restricted answer. */

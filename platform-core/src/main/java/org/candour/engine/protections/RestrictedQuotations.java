@@ -40,13 +40,19 @@ final class RestrictedQuotations {
   private final Journal journal;
   private final Predicate<AnswerKey> restricted;
   private final Set<AnswerKey> addresses;
+  private final AllowedPhrases allowed;
   private final List<AnswerText> texts;
   private final long firstRestricted;
   private final Set<QuotedWords> quotations = new LinkedHashSet<>();
   private final List<Held> held = new ArrayList<>();
 
-  RestrictedQuotations(Journal journal, Predicate<AnswerKey> restricted, Set<AnswerKey> addresses) {
+  RestrictedQuotations(
+      Journal journal,
+      Predicate<AnswerKey> restricted,
+      Set<AnswerKey> addresses,
+      AllowedPhrases allowed) {
     this.journal = journal;
+    this.allowed = allowed;
     this.addresses = addresses;
     this.restricted = restricted;
     texts =
@@ -64,8 +70,8 @@ final class RestrictedQuotations {
             .min()
             .orElse(Long.MAX_VALUE);
     journal
-        .active(ProtectionsRecorded.class)
-        .flatMap(recorded -> recorded.quotations().stream())
+        .activeEntries(ProtectionsRecorded.class)
+        .flatMap(this::stillWithheld)
         .filter(quoted -> restricted.test(quoted.source()) || addresses.contains(quoted.source()))
         .forEach(quotations::add);
     List<AnswerText> left = texts.stream().filter(text -> isLeftByErasure(text.answer())).toList();
@@ -85,7 +91,56 @@ final class RestrictedQuotations {
       }
     }
     collectSentences();
+    if (allowed.history().allowsAny()) {
+      held.replaceAll(
+          found ->
+              new Held(
+                  found.holder(),
+                  found.source(),
+                  found.words().only(allowed.from(found.source()).negate())));
+    }
     findQuotations();
+  }
+
+  /** Returns the quotations that an entry recorded, without those that have been allowed since. */
+  Stream<QuotedWords> stillWithheld(KnownEntry record) {
+    List<QuotedWords> recorded = ((ProtectionsRecorded) record.event()).quotations();
+    if (!allowed.history().allowsAny()) {
+      return recorded.stream();
+    }
+    List<QuotedWords> freed =
+        recorded.stream()
+            .filter(
+                quoted ->
+                    !isAddress(quoted.answer())
+                        && (quoted.source().equals(RestrictedContent.ELSEWHERE)
+                                ? allowed.recordedBy(record.sequence())
+                                : allowed.from(quoted.source()))
+                            .test(RestrictedWords.normalise(wordsOf(quoted))))
+            .toList();
+    return recorded.stream()
+        .filter(quoted -> !freed.contains(quoted) && !isTownOfAny(quoted, freed));
+  }
+
+  /** A town is withheld only beside a place. It is found again if another place remains. */
+  private boolean isTownOfAny(QuotedWords quoted, List<QuotedWords> streets) {
+    return addresses.contains(quoted.source())
+        && streets.stream()
+            .anyMatch(
+                street ->
+                    street.source().equals(quoted.source())
+                        && street.answer().equals(quoted.answer()))
+        && RestrictedWords.ofAddress(wordsOf(quoted)).isEmpty();
+  }
+
+  /** Returns the words as they were typed, or an empty string if they have been erased. */
+  String wordsOf(QuotedWords quoted) {
+    return journal.find(quoted.answer().place()).stream()
+        .flatMap(known -> AnswerText.in(known.entry()).stream())
+        .filter(text -> text.holds(quoted))
+        .map(text -> text.text().substring(text.spanOf(quoted).start(), text.spanOf(quoted).end()))
+        .findFirst()
+        .orElse("");
   }
 
   private Stream<AnswerKey> replacedBy(AnswerText left) {

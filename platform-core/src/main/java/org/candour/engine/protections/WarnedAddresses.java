@@ -1,6 +1,8 @@
 package org.candour.engine.protections;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProtectionEvent.AnswerKey;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.Whereabouts;
+import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
@@ -75,6 +78,37 @@ public final class WarnedAddresses {
             .map(Whereabouts::answer)
             .collect(Collectors.toSet())
         : Set.of();
+  }
+
+  /** Returns the protections that cover each of the answers that {@link #in} returns. */
+  static Map<AnswerKey, Set<ProtectionKey>> protectionsIn(Journal journal) {
+    Map<AnswerKey, Set<ProtectionKey>> keys = new LinkedHashMap<>();
+    if (in(journal).isEmpty()) {
+      return keys;
+    }
+    Map<String, String> personOf = new HashMap<>();
+    journal
+        .active(FurtherReferralEvent.AboutPerson.class)
+        .forEach(person -> personOf.put(person.mention(), person.personId()));
+    List<AnswerKey> houses =
+        carriedIn(journal)
+            .flatMap(known -> ((ProtectionsRecorded) known.event()).addresses().stream())
+            .map(Whereabouts::answer)
+            .toList();
+    for (Whereabouts address :
+        journal.derive(WarnedAddresses.class, all -> new WarnedAddresses(all, fact -> false))
+            .covered) {
+      Set<ProtectionKey> covering = keys.computeIfAbsent(address.answer(), any -> new HashSet<>());
+      if (!address.member().equals(IN_ANOTHER_CASE)) {
+        covering.add(
+            ProtectionKey.address(personOf.getOrDefault(address.member(), address.member())));
+      } else if (houses.contains(address.answer())) {
+        covering.add(ProtectionKey.house(address.answer()));
+      } else { // it may be the same place as one of them
+        houses.stream().map(ProtectionKey::house).forEach(covering::add);
+      }
+    }
+    return keys;
   }
 
   /** Whether a case has recorded a warning for anyone, even if it has been lifted. */

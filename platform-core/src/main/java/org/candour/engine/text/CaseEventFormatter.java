@@ -83,6 +83,7 @@ final class CaseEventFormatter {
             case KEEP -> "Protection checked and kept";
             case LIFT -> "Protection lifted";
             case ALLOW -> "Withheld words allowed";
+            case CHECK_AGAIN -> "Copied protection to be checked again";
           });
     }
     if (event instanceof ProtectionEvent.ProtectionCarried) {

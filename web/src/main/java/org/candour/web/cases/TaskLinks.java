@@ -13,6 +13,7 @@ import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.PackTask;
+import org.candour.engine.tasks.ProtectionTask;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.common.Urls;
@@ -52,7 +53,8 @@ public record TaskLinks(CaseView view) {
   public String url(Task task) {
     String base = CaseHeader.url(view);
     return switch (task.kind()) {
-      case RECHECK -> base + "/steps#again";
+      case RECHECK ->
+          base + (task.step().equals(ProtectionTask.STEP) ? "/access#protections" : "/steps#again");
       case CONFIRM_DETAILS -> base + detailsPath(task);
       case PREPARE_REPORT, SIGN_OFF_REPORT, CHANGE_REPORT -> ReviewUrls.report(base, task.review());
       case WRITE_SECTION -> sectionUrl(task);

@@ -51,7 +51,7 @@ public record ProtectionsView(String reference, List<Row> rows) {
   public enum SourceState {
     IN_FORCE,
     LIFTED,
-    /** It is in force, in a case that has been closed. */
+    /** Its case has been closed, or its referral accepted. */
     CLOSED,
     ERASED,
     /** The reader cannot open the record, so is told nothing about it. */

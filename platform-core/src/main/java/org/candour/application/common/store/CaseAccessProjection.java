@@ -10,6 +10,7 @@ import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.Parties;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 
@@ -33,6 +34,11 @@ public record CaseAccessProjection(
 
   /** The same for a case in which an agency has restricted an answer. */
   public static final String RESTRICTED = "restricted:";
+
+  /** Returns the code of the row that marks a case into which another's protection was copied. */
+  public static String copiedFrom(String caseId) {
+    return "copied-from:" + caseId;
+  }
 
   public CaseAccessProjection {
     parties = List.copyOf(parties);
@@ -66,6 +72,9 @@ public record CaseAccessProjection(
     if (journal.stream().anyMatch(entry -> entry.event() instanceof ReturnEvent.ReturnRestricted)) {
       rows.add(new PartyRow(RESTRICTED, Optional.empty()));
     }
+    ProtectionHistory.of(journal)
+        .copies()
+        .forEach(copy -> rows.add(new PartyRow(copiedFrom(copy.source().id()), Optional.empty())));
     parties
         .readers()
         .forEach(

@@ -16,6 +16,7 @@ import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.QuotedWords;
 import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -45,10 +46,13 @@ public record SentReportProtector(
       Journal report, String caseId, RestrictedContent restricted) {
     List<QuotedWords> quotations = new ArrayList<>();
     List<CopiedFile> printed = new ArrayList<>();
+    List<QuotedWords> lifted = ProtectionHistory.liftedQuotations(report);
     for (JournalEntry entry : report) {
       if (entry.event() instanceof ReportFiguresFrozen) {
         List<QuotedWords> found =
-            restricted.quotedBy(entry, field -> ReportQuotations.isFrom(caseId, entry, field));
+            new ArrayList<>(
+                restricted.quotedBy(entry, field -> ReportQuotations.isFrom(caseId, entry, field)));
+        found.removeAll(lifted);
         quotations.addAll(found);
         if (!found.isEmpty()) {
           ReportQuotations.printedAs(entry, report)

@@ -1,0 +1,51 @@
+package org.candour.application.cases.protections;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseUpdate;
+import org.candour.application.common.journal.RollingUpgrade;
+import org.candour.application.common.request.CommandContext;
+import org.candour.domain.journal.ProtectionEvent.Decision;
+import org.candour.domain.journal.ProtectionEvent.ProtectionReviewed;
+import org.candour.domain.journal.ProtectionKey;
+import org.candour.engine.protections.CaseProtection;
+import org.candour.engine.protections.ProtectionFinder;
+import org.candour.engine.validation.Journal;
+
+/**
+ * Asks for a copy to be checked again once its source has ended, on whichever page that was done.
+ */
+public final class LiftedSourceListener {
+  private LiftedSourceListener() {}
+
+  public static void follow(CommandContext context, CaseUpdate update) {
+    Journal after = update.derived().caseFile().journal();
+    if (ProtectionFinder.mayEnd(update.appended())) {
+      Set<ProtectionKey> ended =
+          keysIn(Journal.of(after.subList(0, after.size() - update.appended().size())));
+      ended.removeAll(keysIn(after));
+      if (!ended.isEmpty() && !RollingUpgrade.refuses(ProtectionReviewed.class, context.tx())) {
+        DirectCopies copies = new DirectCopies(context.request());
+        ended.stream()
+            .map(copies.from(update.caseId()))
+            .flatMap(List::stream)
+            .distinct()
+            .forEach(
+                copy ->
+                    copies.append(
+                        copy,
+                        new ProtectionReviewed(
+                            copy.protection().key(), Decision.CHECK_AGAIN, Map.of())));
+      }
+    }
+  }
+
+  private static Set<ProtectionKey> keysIn(Journal journal) {
+    return ProtectionFinder.in(journal).stream()
+        .map(CaseProtection::key)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+}

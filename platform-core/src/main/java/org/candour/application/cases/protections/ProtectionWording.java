@@ -1,0 +1,120 @@
+package org.candour.application.cases.protections;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.request.RequestContext.OpenedCase;
+import org.candour.domain.form.Field;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProtectionKey;
+import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.protections.CaseProtection;
+import org.candour.engine.protections.WarnedAddresses;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Journal;
+
+/** Says whom or what each of a case's protections is about, and what it does. */
+record ProtectionWording(RequestContext request, OpenedCase opened) {
+
+  String subject(CaseProtection protection) {
+    ProtectionKey key = protection.key();
+    return switch (key.type()) {
+      case ADDRESS, DO_NOT_CONTACT, SAFETY_WARNING -> person(key.id(), protection.setBy().event());
+      case HOUSE -> house(key);
+      case RESTRICTED_ANSWER -> question(key, (ReturnRestricted) protection.setBy().event());
+      case RESTRICTED_FILE -> file(key, (ReturnRestricted) protection.setBy().event());
+      case QUOTATION -> "Words that another record protects";
+      case CONFLICT -> request.data().nameOf(new PersonId(key.id()));
+    };
+  }
+
+  static String hidden(ProtectionKey key) {
+    return switch (key.type()) {
+      case ADDRESS -> "Their address, and any text that repeats it.";
+      case HOUSE -> "This address, and any text that repeats it.";
+      case DO_NOT_CONTACT -> "Nothing is hidden. The mark stops letters and other contact.";
+      case SAFETY_WARNING -> "The words of the warning. It is shown before anyone makes contact.";
+      case RESTRICTED_ANSWER -> "The answer, and each sentence that repeats it.";
+      case RESTRICTED_FILE -> "The file, and any copy of it.";
+      case QUOTATION -> "Each sentence that repeats the words.";
+      case CONFLICT -> "The whole case.";
+    };
+  }
+
+  static String hiddenFrom(ProtectionKey key) {
+    return switch (key.type()) {
+      case ADDRESS, HOUSE ->
+          "Agencies that did not give the address, and anyone who gets a download or a pack.";
+      case DO_NOT_CONTACT -> "Nobody.";
+      case SAFETY_WARNING ->
+          "Everyone except the business unit, the family contact and the reviewer.";
+      case RESTRICTED_ANSWER, RESTRICTED_FILE ->
+          "Everyone except the agency, the business unit, the scrutineer and those who decide on its return.";
+      case QUOTATION -> "Everyone except the business unit and the scrutineer.";
+      case CONFLICT -> "This person, whatever their roles.";
+    };
+  }
+
+  private String person(String member, JournalEvent setBy) {
+    Journal journal = opened.caseFile().journal();
+    Optional<String> name =
+        Family.includingRemoved(journal)
+            .withFacts(opened.assessment().facts(), request.framework())
+            .member(member)
+            .map(FamilyMember::displayName);
+    if (name.isPresent()) {
+      boolean removed = Family.of(journal, Instant.MAX).member(member).isEmpty();
+      return name.get() + (removed ? " (removed from the family)" : "");
+    }
+    return opened
+        .caseFile()
+        .contacts()
+        .person(member)
+        .flatMap(contact -> contact.detail(ContactFields.NAME))
+        .or(() -> Optional.of(setBy.textOf(FamilyFields.NAME)).filter(text -> !text.isBlank()))
+        .orElse("A person whose name is not recorded");
+  }
+
+  private String house(ProtectionKey key) {
+    return new WarnedAddresses(opened.caseFile().journal(), request.data().history().meanings())
+        .typed().entrySet().stream()
+            .filter(address -> ProtectionKey.house(address.getKey()).equals(key))
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse("An address that has been erased or withdrawn");
+  }
+
+  private String question(ProtectionKey key, ReturnRestricted restriction) {
+    return agency(restriction)
+        + AgencyReturn.find(
+                opened.assessment(), restriction.review(), restriction.step(), restriction.agency())
+            .stream()
+            .flatMap(owed -> owed.restrictableQuestions().stream())
+            .filter(field -> ProtectionKey.restrictedAnswer(restriction, field.id()).equals(key))
+            .map(Field::label)
+            .findFirst()
+            .orElse("an answer");
+  }
+
+  private String file(ProtectionKey key, ReturnRestricted restriction) {
+    return agency(restriction)
+        + opened
+            .caseFile()
+            .journal()
+            .find(Long.parseLong(key.id()))
+            .map(known -> known.event().displayTextOf(AttachedFile.NAME))
+            .orElse("a file");
+  }
+
+  private String agency(ReturnRestricted restriction) {
+    return FrameworkNames.agency(request.framework(), restriction.agency()) + ": ";
+  }
+}
