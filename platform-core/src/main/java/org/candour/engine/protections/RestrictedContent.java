@@ -292,7 +292,8 @@ public final class RestrictedContent {
     return hidesAddressesIn.isPresent() ? WarnedAddresses.in(source) : Set.of();
   }
 
-  private boolean isEmpty() {
+  /** Whether nothing is restricted and no address is hidden. */
+  public boolean isEmpty() {
     return byEntry.isEmpty() && addresses().isEmpty();
   }
 

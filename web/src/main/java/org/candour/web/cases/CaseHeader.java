@@ -27,6 +27,7 @@ import org.candour.web.common.challenges.ChallengeList;
  * @param erased the date on which the case was erased at the end of its retention period; empty if
  *     it was not
  * @param setAside the URL where the business unit closes it; empty if unavailable
+ * @param protections the URL of the protections; empty unless the business unit reads text that others cannot
  * @param guidance the policy's guidance for the work on this page
  */
 public record CaseHeader(
@@ -38,6 +39,7 @@ public record CaseHeader(
     ClosureNotice closed,
     String erased,
     String setAside,
+    String protections,
     List<String> guidance,
     ChallengeList challenges) {
 
@@ -58,6 +60,7 @@ public record CaseHeader(
         ClosureNotice.of(view, base),
         view.erased().map(LondonTime::format).orElse(""),
         view.canSetAsideNow() ? base + "/set-aside" : "",
+ProtectionLinks.ofCase(view),
         StepGuidance.onTab(view, activeTab),
         ChallengeList.of(view));
   }
@@ -78,6 +81,7 @@ public record CaseHeader(
         linked,
         erased,
         setAside,
+protections,
         guidance,
         challenges);
   }

@@ -68,10 +68,11 @@ public record CasePageFactory(CaseView view) {
   /** Returns at most this many entries, newest first. */
   public List<HistoryItem> latestEvents(int count) {
     CaseEntryFormatter formatter = view.formatter();
+    ProtectionLinks protections = ProtectionLinks.of(view);
     return view.history().stream()
         .sorted(Comparator.comparing(JournalEntry::sequence).reversed())
         .limit(count)
-        .map(e -> new HistoryItem(formatter.of(e), links(e)))
+        .map(e -> new HistoryItem(formatter.of(e), links(e, protections)))
         .toList();
   }
 
@@ -80,17 +81,18 @@ public record CasePageFactory(CaseView view) {
     return view.history().stream()
         .filter(entry -> entry.sequence() == sequence)
         .findFirst()
-        .map(entry -> new HistoryItem(view.formatter().of(entry), links(entry)));
+        .map(entry -> new HistoryItem(view.formatter().of(entry), links(entry, ProtectionLinks.of(view))));
   }
 
-  private HistoryItem.Links links(JournalEntry entry) {
+  private HistoryItem.Links links(JournalEntry entry, ProtectionLinks protections) {
     return new HistoryItem.Links(
         correctionUrl(entry),
         EntryErasurePolicy.canErase(view.caller(), entry)
             ? HistoryItem.url(view, entry.sequence(), "erase")
             : "",
         proofUrl(entry),
-        confirmationUrl(entry));
+        confirmationUrl(entry),
+        protections.ofEntry(entry.sequence()));
   }
 
   /**

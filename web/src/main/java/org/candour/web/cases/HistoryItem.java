@@ -21,8 +21,9 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
    * @param erase erases its personal data
    * @param proof downloads the proof of a decision
    * @param confirm lets an attendee confirm or dispute the meeting record
+   * @param protections says why part of the entry is withheld from other readers
    */
-  public record Links(String correct, String erase, String proof, String confirm) {}
+  public record Links(String correct, String erase, String proof, String confirm, String protections) {}
 
   /** A flag that the entry received when it was validated. */
   public record Note(String label, String colour, String message) {

@@ -21,9 +21,10 @@ import org.candour.engine.validation.KnownEntry;
  * @param text the start of the referrer's account; empty if the referral has no narrative answer
  * @param keyAnswers the other area that it names, and how people are being kept safe
  * @param href the URL of the whole referral
+ * @param protections see {@link ProtectionLinks#ofReferral}
  */
 public record ReferralSummary(
-    String from, String received, String text, List<FormattedAnswer> keyAnswers, String href) {
+    String from, String received, String text, List<FormattedAnswer> keyAnswers, String href, String protections) {
 
   private static final int LONGEST = 600;
 
@@ -45,7 +46,7 @@ public record ReferralSummary(
         Stream.of(Meaning.OTHER_AREA, Meaning.PRESENT_SAFETY)
             .flatMap(meaning -> sent.answersMeaning(meaning).stream())
             .toList(),
-        base + "/referrals/" + referral.sequence());
+        base + "/referrals/" + referral.sequence(), ProtectionLinks.ofReferral(view, referral));
   }
 
   private static String withoutAccount(KnownEntry referral, CaseView view) {

@@ -1,5 +1,9 @@
 package org.candour.application.meetings.packs;
 
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.application.cases.CaseView;
+import java.util.stream.Stream;
+import org.candour.application.meetings.MeetingView;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -74,7 +78,25 @@ public class PackService {
         content.title(),
         rows.stream().map(row -> line(request, row)).toList(),
         canCreate ? PackPreparer.newParts(content, rows).size() : 0,
-        canCreate);
+        canCreate,
+        request.caller().inBusinessUnit() ? protectedCases(request, content) : List.of());
+  }
+
+  private static List<String> protectedCases(RequestContext request, PackContent content) {
+    Stream<String> onAgenda =
+        content.atMeeting().stream()
+            .flatMap(meeting -> meeting.cases().values().stream())
+            .filter(MeetingView.CaseLabel::opens)
+            .map(MeetingView.CaseLabel::reference);
+    return Stream.concat(content.inCase().map(CaseView::reference).stream(), onAgenda)
+        .distinct()
+        .sorted()
+        .filter(reference -> request.open(reference).filter(PackService::withholdsText).isPresent())
+        .toList();
+  }
+
+  private static boolean withholdsText(RequestContext.OpenedCase opened) {
+    return !RestrictedContent.in(opened.caseFile().journal()).isEmpty();
   }
 
   private static PackListView.Line line(RequestContext request, PackRow row) {

@@ -8,9 +8,12 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.access.AccessView;
+import org.candour.application.cases.protections.ProtectionService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.home.BusinessUnitContact;
@@ -26,14 +29,16 @@ import org.candour.web.common.form.FormPage;
 /**
  * The page that manages access to a case. It is for users who answer access requests or record
  * others' conflicts of interest, and for an agency's contact to name who else responds for the
- * agency.
+ * agency. The business unit also keeps or lifts the case's protections here.
  */
 @Path("p/{partnership}/cases/{reference}/access")
 public class AccessController extends AbstractTaskController {
   private static final String FORMS =
       "{what: give|refuse|end|conflict|conflict-ended|contact|answers|no-longer}";
+  private static final String DECISIONS = "protections/{what: keep|lift|allow}";
 
   @Inject AccessService accessService;
+  @Inject ProtectionService protectionService;
   @Inject HomeService homeService;
 
   @GET
@@ -61,6 +66,37 @@ public class AccessController extends AbstractTaskController {
     return thenNextTask(() -> flow.ifValid(data, () -> execute(caller, form, flow)));
   }
 
+  @GET
+  @Path(DECISIONS)
+  public Response decisionForm(@Context UriInfo uriInfo) {
+    return form(uriInfo);
+  }
+
+  /** Keeps or lifts a protection, or allows one of its phrases. */
+  @POST
+  @Path(DECISIONS)
+  public Response decide(@PathParam("what") String decision, FormData data) {
+    Caller caller = caller();
+    require(caller.inBusinessUnit());
+    ProtectionForm form = new ProtectionForm(decision, data);
+    return thenNextTask(
+        () ->
+            form.addChecks(flow(caller))
+                .submit(
+                    data,
+                    options -> protectionService.execute(caller.user(), reference, form.command(), options),
+                    reviewed -> confirm(caller, form.confirmation(), reviewed.notes())));
+  }
+
+  /** Notes are shown at once, because they are not stored. */
+  private Response confirm(Caller caller, FlashMessage message, List<String> notes) {
+    if (notes.isEmpty()) {
+      return PageResponses.redirectTo(CaseHeader.url(caller, reference) + "/access", message);
+    }
+    List<String> sentences = Stream.concat(Stream.of(message.text()), notes.stream()).toList();
+    return FormFlow.of(form -> page(caller, form.data(), sentences)).show();
+  }
+
   private Response execute(Caller caller, AccessForm form, FormFlow flow) {
     boolean jointly = view(caller).together().isPresent() && form.isAnswer();
     AccessCommand command = jointly ? form.agreement() : form.command();
@@ -80,19 +116,23 @@ public class AccessController extends AbstractTaskController {
   }
 
   private FormFlow flow(Caller caller) {
-    return FormFlow.of(form -> page(caller));
+    return FormFlow.of(form -> page(caller, form.data(), List.of()));
   }
 
-  private FormPage page(Caller caller) {
+  private FormPage page(Caller caller, FormData sent, List<String> notes) {
     AccessView view = view(caller);
     Optional<BusinessUnitContact> contact =
         caller.canManageAccounts()
             ? Optional.empty()
             : homeService.contact(caller.user(), reference);
+    Optional<ProtectionsSection> protections =
+        protectionService
+            .view(caller.user(), reference)
+            .map(all -> ProtectionsSection.of(all, caller, sent, notes));
     return new FormPage(
         "access/access.vm",
         CaseHeader.subpage(caller, view.reference(), view.title(), "Who can see this case"),
-        AccessPage.of(view, CaseHeader.url(caller, view.reference()), contact));
+        AccessPage.of(view, CaseHeader.url(caller, view.reference()), contact, protections));
   }
 
   private AccessView view(Caller caller) {

@@ -11,6 +11,8 @@ import org.candour.web.common.ContactCard;
 /**
  * View model of the page that shows who has access to a case.
  *
+ * @param protections one section for the business unit; none for anyone else
+ * @param excluded the people who are denied access, unless the protections show them
  * @param people the other people known to the partnership, for whom a conflict of interest can be
  *     declared
  * @param decidingBody the body whose members decide requests jointly; empty if there is none
@@ -20,6 +22,7 @@ public record AccessPage(
     String caseTitle,
     String address,
     String back,
+    List<ProtectionsSection> protections,
     List<AgencyCard> agencies,
     List<AccessView.Reader> readers,
     List<AccessView.Waiting> requests,
@@ -31,17 +34,20 @@ public record AccessPage(
     boolean canManage,
     List<ContactCard> contact) {
 
-  static AccessPage of(AccessView view, String address, Optional<BusinessUnitContact> contact) {
+  static AccessPage of(AccessView view, String address, Optional<BusinessUnitContact> contact, Optional<ProtectionsSection> protections) {
     return new AccessPage(
         view.title().contains(view.reference())
             ? view.title()
             : view.title() + ", " + view.reference(),
         address + "/access",
         address,
+        protections.stream().toList(),
         view.agencies().stream().map(AgencyCard::of).toList(),
         view.readers(),
         view.waiting(),
-        view.excluded(),
+        view.excluded().stream()
+            .filter(excluded -> protections.stream().noneMatch(shown -> shown.showsConflictOf(excluded.person())))
+            .toList(),
         peopleWithoutConflict(view),
         view.answers(),
         view.together().orElse(""),

@@ -1,5 +1,5 @@
 /**
- * Pages for access to a case: requests, responses and declarations. Depends on the shared web, form
+ * Pages for access to a case: requests, responses, declarations and protections. Depends on the shared web, form
  * and case page code and on the application layer.
  */
 @NullMarked

@@ -1,5 +1,6 @@
 package org.candour.web.cases.referral;
 
+import org.candour.web.cases.ProtectionLinks;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -33,7 +34,7 @@ public class CaseReferralController extends AbstractPageController {
       boolean withheld,
       List<SentReferral.Part> parts,
       List<Link> files,
-      String entryHref) {
+      String entryHref, String protections) {
     static View of(CaseView view, CaseReferral referral, List<FileView> files) {
       return new View(
           CaseHeader.name(view),
@@ -49,7 +50,7 @@ public class CaseReferralController extends AbstractPageController {
                           && file.state() != FileView.State.ERASED)
               .map(file -> ReceivedReferralPage.link(file, CaseHeader.url(view)))
               .toList(),
-          HistoryItem.url(CaseHeader.url(view), referral.sequence()));
+          HistoryItem.url(CaseHeader.url(view), referral.sequence()), ProtectionLinks.ofReferral(view, referral));
     }
   }
 

@@ -1,5 +1,6 @@
 package org.candour.web.cases.returns;
 
+import org.candour.web.cases.ProtectionLinks;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.body.Register;
@@ -18,6 +19,7 @@ import org.candour.web.people.organisations.OrganisationFields;
 /**
  * View model of the form on which the business unit requests returns.
  *
+ * @param protections see {@link ProtectionLinks#ofCase}
  * @param step the id of the step that agencies answer; empty if the review asks them for nothing
  * @param dueDate the policy's due date; empty if it has none
  * @param timeAllowed how long agencies have, if that counts from the request
@@ -33,6 +35,7 @@ public record AgencyRequestPage(
     String caseTitle,
     String action,
     String cancelUrl,
+    String protections,
     String step,
     String dueDate,
     String timeAllowed,
@@ -61,6 +64,7 @@ public record AgencyRequestPage(
         CaseHeader.name(view),
         ReturnUrls.request(view, target.review().review()),
         CaseHeader.url(view),
+ProtectionLinks.ofCase(view),
         target.stepId(),
         target.dueDate().map(LondonTime::format).orElse(""),
         target.timeAllowed(),

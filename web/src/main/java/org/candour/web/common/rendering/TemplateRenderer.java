@@ -98,6 +98,7 @@ public class TemplateRenderer {
             ",",
             ROOT + "common/layout.vm",
             ROOT + "common/parts.vm",
+            ROOT + "access/protections.vm",
             ROOT + "cases/parts.vm",
             ROOT + "cases/referral/parts.vm",
             ROOT + "cases/underway/parts.vm",

@@ -1,5 +1,7 @@
 package org.candour.web.meetings.packs;
 
+import org.candour.web.common.Link;
+import org.candour.web.cases.ProtectionLinks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +18,7 @@ import org.candour.web.meetings.MeetingPage;
  * @param creating whether one is being built
  * @param meetingPack the URL of the meeting's pack, which takes over from a review's own; empty if
  *     there is none
+ * @param protections a link to the protections of each case that withholds text
  * @param sending what sending does; none unless the user may send a meeting's pack
  */
 public record PacksPage(
@@ -25,6 +28,7 @@ public record PacksPage(
     boolean canCreate,
     boolean creating,
     String meetingPack,
+    List<Link> protections,
     List<SendPackPanel> sending) {
 
   public record Line(String name, String href, String message) {}
@@ -37,6 +41,7 @@ public record PacksPage(
         view.canCreate(),
         view.packs().stream().anyMatch(pack -> pack.pages() == 0),
         meetingPack(view).orElse(""),
+view.protectedCases().stream().map(reference -> Link.to(reference, ProtectionLinks.url(view.caller(), reference))).toList(),
         sending.stream().toList());
   }
 

@@ -143,7 +143,8 @@ class PackPageTest {
             "Rapid review",
             List.of(new PackListView.Line(1, MADE, "Ann <b>", 12, 3, Optional.empty())),
             2,
-            true);
+            true,
+List.of("T-7"));
     PackPageLayout layout =
         PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "Packs");
 
@@ -152,6 +153,7 @@ class PackPageTest {
             "packs/packs.vm", layout.page(), PacksPage.of(view, layout, Optional.empty()));
     assertTrue(page.contains("12 pages. Created 14 January 2026"), page);
     assertTrue(page.contains("Update the pack"), page);
+    assertTrue(page.contains("/cases/T-7/access#protections"), page);
     assertFalse(page.contains("<b>"), page);
   }
 

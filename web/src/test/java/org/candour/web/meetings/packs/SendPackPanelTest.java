@@ -54,6 +54,7 @@ class SendPackPanelTest {
                 true,
                 false,
                 "",
+List.of(),
                 List.of(SendPackPanel.of(dispatch, false, FormView.empty()))));
 
     assertThat(page)
