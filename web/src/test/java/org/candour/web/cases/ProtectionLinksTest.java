@@ -43,9 +43,10 @@ class ProtectionLinksTest {
   void are_shown_only_to_the_business_unit_and_only_if_text_is_withheld() {
     CasePageFixture hidden = withAddress(true);
 
-    assertThat(overview(hidden.view())).contains(LINK);
-    assertThat(overview(hidden.view(hidden.caller(PrimaryRole.SCRUTINEER)))).doesNotContain(LINK);
-    assertThat(overview(withAddress(false).view())).doesNotContain(LINK);
+    assertThat(overview(hidden.view())).contains(LINK + "\">See the protections");
+    assertThat(overview(hidden.view(hidden.caller(PrimaryRole.SCRUTINEER))))
+        .doesNotContain(LINK + "\">See the protections");
+    assertThat(overview(withAddress(false).view())).doesNotContain(LINK + "\">See the protections");
   }
 
   @Test
