@@ -2056,6 +2056,7 @@ components:
             properties:
               person: { type: string, maxLength: 200, description: "An id in the family, or one from `people`." }
               doNotContact: { type: boolean }
+              hideAddress: { type: boolean, description: "Whether anyone would be in danger if their address were known. From version 2027-01-04, a mark or warning requires it. False never reveals an address that is already hidden." }
               safetyWarning: { type: string, maxLength: 20000 }
         reason: { type: string, maxLength: 20000, description: "Required to decline, to erase, and to place or lift a hold." }
         confirm: { type: string, enum: [cannot be undone], description: "Required for `erase`." }
@@ -2411,6 +2412,7 @@ components:
         Details by id, in the same format as a case's facts. `{"notKnown": true}` clears one.
 
         - Family: `telephone`, `email`, `postal-address`, `preferences`, `advocate`, `language`, `safety-warning`, `date-to-avoid`.
+        - Family: `hide-address`, true or false, as in a family member's details. Only the business unit can send false.
         - Practitioners: `name` (required), `role`, `organisation`, `telephone`, `email`.
         - Both: `left-out`, the reason why no contact with them is owed.
       additionalProperties: true
@@ -2743,6 +2745,8 @@ components:
           white-and-asian, white-and-black-african, white-and-black-caribbean, other-mixed, white-british,
           white-irish, gypsy-or-irish-traveller, roma, other-white, arab or other.
         - `household`, `do-not-contact`: true or false.
+        - `hide-address`: true if anyone would be in danger if the address were known, or else false. From version 2027-01-04,
+          `do-not-contact` and `safety-warning` require it. Without it, either one hides the address.
       additionalProperties: true
       example: { name: Leanne Hartwell, relationship: mother, born: "1999-06-02", household: true }
     ReferredRelative:

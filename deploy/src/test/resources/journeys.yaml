@@ -15,6 +15,7 @@
 
 answers:
   ^Not known: skip
+  ^Would anyone be in danger: "Yes"
   date of birth: birth
   ^(full )?name\b|your name|’s name|'s name: any
   When does it start: 0 at 16:00

@@ -114,6 +114,7 @@ public final class CaseCommandParser {
    */
   public static CaseCommand read(JsonRequest json, Framework framework, Strictness strictness) {
     CaseCommand command = read(json, framework);
+    new HideAddressRequirement(json, strictness).check(command);
     if (command instanceof ReviewCommand.OpenReview open && strictness.includes(Strictness.FULL)) {
       return open.replacing(open.replaces().orElse(Set.of()));
     }

@@ -92,6 +92,7 @@ public class CasesResource extends AbstractResource {
   public Response refer(JsonRequest json, @Context UriInfo here) {
     Framework framework = caller().framework();
     ReferralCommand.Refer referral = CaseCommandParser.referral(json, framework);
+    new HideAddressRequirement(json, commandOptions().strictness()).checkReferral(referral);
     CommandOptions options = commandOptions().parse(json);
     json.validate();
     return RESPONSES.created(

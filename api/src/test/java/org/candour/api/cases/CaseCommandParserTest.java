@@ -2,6 +2,7 @@ package org.candour.api.cases;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,12 +10,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
+import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +41,23 @@ class CaseCommandParserTest {
         new ProgressCommand.PlanStepDate(
             "r1", "p", new AtInstant(Instant.parse("2026-04-14T09:00:00Z"))),
         CaseCommandParser.read(time, any));
+  }
+
+  @Test
+  void only_the_newest_version_requires_an_answer_about_the_address_with_a_mark()
+      throws IOException {
+    String mark = "{'do': 'add-relative', 'details': {'name': 'Ann', 'do-not-contact': true%s}}";
+    JsonRequest unanswered = form(mark.formatted(""));
+    JsonRequest released = form(mark.formatted(""));
+    JsonRequest answered = form(mark.formatted(", 'hide-address': false"));
+
+    CaseCommandParser.read(unanswered, any, Strictness.FULL);
+    CaseCommandParser.read(released, any, Strictness.RELEASE_1_2);
+    CaseCommandParser.read(answered, any, Strictness.FULL);
+
+    assertThrows(InvalidRequestException.class, unanswered::validate);
+    released.validate();
+    answered.validate();
   }
 
   @Test

@@ -122,6 +122,7 @@ record MergedReferral(CaseFile caseFile, Facts facts, CaseReferral referral) {
     Map<String, Value> details =
         restored(before.details(), merged.details(), now.details(), id -> new Value.NotKnown());
     details.remove(FamilyFields.DO_NOT_CONTACT);
+    details.remove(FamilyFields.HIDE_ADDRESS);
     if (!before.links().isEmpty()) {
       details.keySet().removeAll(LINKS);
     }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -90,12 +91,50 @@ public final class PlacePhrases {
   }
 
   /**
-   * Whether two addresses have the same number and street. A postcode is shared with neighbours.
+   * Whether two addresses have the same street, and the same number or house name. A postcode is
+   * shared with neighbours, but addresses in different postcode districts never match.
    */
   public static boolean isSameHouse(String address, String other) {
-    return !Collections.disjoint(
-        numbered(POSTCODE.matcher(address).replaceAll("")),
-        numbered(POSTCODE.matcher(other).replaceAll("")));
+    Set<String> here = districts(address);
+    Set<String> there = districts(other);
+    return (here.isEmpty() || there.isEmpty() || !Collections.disjoint(here, there))
+        && !(Collections.disjoint(numbered(address), numbered(other))
+            && Collections.disjoint(named(address), named(other)));
+  }
+
+  /** A district is a postcode without its last three characters. */
+  private static Set<String> districts(String address) {
+    return POSTCODE
+        .matcher(address)
+        .results()
+        .map(code -> code.group().substring(0, code.group().length() - 3))
+        .map(district -> district.strip().toUpperCase(Locale.UK))
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns each house name with the street that follows it. */
+  private static Set<List<String>> named(String address) {
+    Set<List<String>> phrases = new LinkedHashSet<>();
+    List<String> name = List.of();
+    for (String line : POSTCODE.matcher(address).replaceAll("").split("[,\\n]", -1)) {
+      List<String> rest =
+          words(line).stream()
+              .dropWhile(word -> UNITS.contains(word) || word.matches("\\d.*"))
+              .toList();
+      while (!rest.isEmpty()) {
+        Optional<List<String>> street = streets(rest).stream().findFirst();
+        if (street.isPresent() && !name.isEmpty()) {
+          phrases.add(Stream.concat(name.stream(), street.get().stream()).toList());
+          return phrases;
+        }
+        name = UNITS.contains(words(line).get(0)) && street.isEmpty() ? name : street.orElse(rest);
+        rest = rest.subList(street.orElse(rest).size(), rest.size());
+      }
+      if (line.strip().matches("\\d.*")) {
+        break; // what follows a numbered street is its neighbourhood
+      }
+    }
+    return phrases;
   }
 
   private static Set<List<String>> numbered(String address) {

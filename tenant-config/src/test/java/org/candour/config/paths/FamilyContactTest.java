@@ -174,6 +174,18 @@ class FamilyContactTest {
   }
 
   @Test
+  void the_family_contact_can_hide_an_address_but_only_the_business_unit_can_reveal_it() {
+    c.does(new ContactEvent.FamilyContactNamed(new PersonId("officer")));
+    c.by("officer").does(details("relative-1", "hide-address", new Value.YesNo(true)));
+
+    for (Value revealing : List.of(new Value.YesNo(false), new Value.NotKnown())) {
+      assertThat(c.by("officer").refused(details("relative-1", "hide-address", revealing)))
+          .contains("Only the business unit");
+    }
+    c.by("manager").does(details("relative-1", "hide-address", new Value.YesNo(false)));
+  }
+
+  @Test
   void two_reviews_share_the_list_and_the_lead_but_each_owes_its_own_contacts() {
     c.does(
         new ContactEvent.FamilyContactNamed(new PersonId("officer")),

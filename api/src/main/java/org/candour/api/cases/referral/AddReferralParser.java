@@ -39,6 +39,7 @@ public final class AddReferralParser {
                 new ContactWarning(
                     warning.text("person"),
                     warning.flag("doNotContact"),
-                    warning.optionalNarrative("safetyWarning"))));
+                    warning.optionalNarrative("safetyWarning"),
+                    warning.optionalFlag("hideAddress"))));
   }
 }

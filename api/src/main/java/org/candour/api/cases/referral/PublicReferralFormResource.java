@@ -8,6 +8,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
@@ -15,7 +17,9 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.cases.HideAddressRequirement;
 import org.candour.api.cases.ReferralFormsResponse;
+import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.PublicEndpoint;
 import org.candour.api.common.json.JsonRequest;
@@ -41,6 +45,10 @@ public class PublicReferralFormResource {
 
   @Inject PublicReferralService referrals;
 
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  private HttpHeaders headers;
+
   @PathParam("partnership")
   String partnership = "";
 
@@ -60,6 +68,8 @@ public class PublicReferralFormResource {
   @RateLimited(RateLimit.PUBLIC_REFERRAL)
   public Response send(JsonRequest json) {
     ReferralCommand.Refer referral = CaseCommandParser.referral(json, form().framework());
+    new HideAddressRequirement(json, new CommandOptionsParser(headers).strictness())
+        .checkReferral(referral);
     List<IncomingFile> files =
         json.objects(
             "files",

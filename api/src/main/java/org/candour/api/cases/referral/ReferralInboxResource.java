@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import org.candour.api.cases.HideAddressRequirement;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
@@ -131,6 +132,9 @@ public class ReferralInboxResource extends AbstractResource {
     TenantUser user = caller().user();
     PublicReferralCommand.OnReferral command =
         json.oneOf("do", commands(), ReferralInboxResource::accept).apply(referral, json);
+    if (command instanceof PublicReferralCommand.AddReferral add) {
+      new HideAddressRequirement(json, commandOptions().strictness()).checkWarnings(add.warnings());
+    }
     CommandOptions options =
         new CommandOptions(
             EntryBasis.ACT,

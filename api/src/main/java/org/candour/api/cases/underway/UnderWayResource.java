@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.candour.api.cases.CaseCommandParser;
 import org.candour.api.cases.CaseResponse;
+import org.candour.api.cases.HideAddressRequirement;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
@@ -54,6 +55,7 @@ public class UnderWayResource extends AbstractResource {
   private AddReviewUnderWay command(JsonRequest json) {
     Framework framework = caller().framework();
     ReferralCommand.Refer referral = CaseCommandParser.referral(json, framework);
+    new HideAddressRequirement(json, commandOptions().strictness()).checkReferral(referral);
     Map<String, Value> answers =
         with(
             referral.answers(),

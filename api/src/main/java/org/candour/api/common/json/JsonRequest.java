@@ -169,11 +169,15 @@ public final class JsonRequest {
 
   /** Reads a boolean, defaulting to false. */
   public boolean flag(String name) {
+    return optionalFlag(name).orElse(false);
+  }
+
+  public Optional<Boolean> optionalFlag(String name) {
     Optional<JsonNode> sent = read(name);
     if (sent.isPresent() && !sent.get().isBoolean()) {
       addError(name, "must be true or false.", "Send true or false, without quotation marks.");
     }
-    return sent.map(JsonNode::booleanValue).orElse(false);
+    return sent.map(JsonNode::booleanValue);
   }
 
   /** Reads a required code and returns its mapped value. */

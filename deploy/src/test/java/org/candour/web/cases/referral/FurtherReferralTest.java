@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.notes.shared.SharedNote;
@@ -41,6 +42,7 @@ import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
+import org.candour.deploy.PreviousRelease;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
@@ -284,11 +286,67 @@ class FurtherReferralTest {
   }
 
   @Test
+  void is_not_held_up_by_an_older_node_unless_it_says_that_an_address_is_safe() throws Exception {
+    var older = new PreviousRelease(installation.store(), RollingUpgrade.RELEASE_1_2_LEASE);
+    Map<String, Value> mother = relative("Mia Alder", "mother");
+    mother.put("do-not-contact", new Value.YesNo(true));
+    Function<Boolean, ReferralCommand.Refer> answering =
+        hide -> {
+          mother.put("hide-address", new Value.YesNo(hide));
+          return referral("police", ACCOUNT, referrerAt(desk.address), List.of(Map.copyOf(mother)));
+        };
+    older.assertBlocks(() -> desk.form.send(desk.id, answering.apply(false), Optional::empty));
+    AddReferralForm form = form(fromPolice(ACCOUNT, false));
+    FormData marked = choices(form).with("warnings", "yes").with("person-2-no-contact", "yes");
+    older.assertBlocks(
+        () -> desk.execute("mo", form.command(marked.with("person-2-hide-address", "no"))));
+
+    older.wasProbed(Duration.ZERO);
+    try {
+      String sent =
+          done(desk.form.send(desk.id, answering.apply(true), Optional::empty)).reference();
+      assertThat(desk.view("mo", sent).sent().orElseThrow().family().relatives().get(0).details())
+          .containsKey("do-not-contact")
+          .doesNotContainKey("hide-address");
+      done(desk.execute("mo", form.command(marked.with("person-2-hide-address", "yes"))));
+    } finally {
+      older.wasProbed(Duration.ofMinutes(2));
+    }
+    assertThat(view("mo").family().relatives())
+        .filteredOn(FamilyMember::doNotContact)
+        .singleElement()
+        .matches(member -> !member.details().containsKey("hide-address"));
+  }
+
+  @Test
+  void asks_about_the_address_of_someone_marked_but_never_reveals_it() {
+    AddReferralForm form = form(fromPolice(ACCOUNT, true));
+    FormData marked =
+        choices(form)
+            .with("warnings", "yes")
+            .with("person-1-warning", "Do not visit alone.")
+            .with("person-2-no-contact", "yes");
+
+    assertThat(html(submit(form, marked))).contains("Select yes if anyone would be in danger");
+    FormData safe = marked.with("person-1-hide-address", "no").with("person-2-hide-address", "no");
+    assertThat(submit(form, safe).getStatus()).isEqualTo(303);
+
+    CaseView view = view("mo");
+    var addresses = new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
+    assertThat(view.family().relatives())
+        .filteredOn(FamilyMember::doNotContact)
+        .extracting(member -> addresses.of(member.id()).hidesAddress())
+        .containsExactly(true, false);
+  }
+
+  @Test
   void brings_its_people_and_warnings_as_chosen() {
     AddReferralForm form = form(fromPolice(ACCOUNT, false));
     FormData warned =
         choices(form)
             .with("relative-1-no-contact", "yes")
+            .with("relative-1-hide-address", "yes")
+            .with("person-2-hide-address", "yes")
             .with("person-2-warning", "Do not visit alone.");
     FormData valid = warned.with("warnings", "yes");
 
@@ -548,7 +606,8 @@ reviews:
             .with("person-0-same", "subject")
             .with("person-1", "LEFT_OUT")
             .with("warnings", warned ? "yes" : "no")
-            .with("relative-1-no-contact", warned ? "yes" : "");
+            .with("relative-1-no-contact", warned ? "yes" : "")
+            .with("relative-1-hide-address", warned ? "yes" : "");
 
     assertThat(html(submit(form, same)))
         .contains("Select which answer to “Date of birth”", "3 February 2018, as in the referral");

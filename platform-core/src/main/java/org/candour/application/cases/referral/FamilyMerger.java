@@ -29,6 +29,7 @@ import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SubjectFields;
+import org.candour.engine.protections.PersonWarnings;
 import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.referrals.ReferredPerson;
 
@@ -73,12 +74,30 @@ final class FamilyMerger {
       }
     }
     assignIds();
+    var addresses =
+        new WarnedAddresses(opened.caseFile().journal(), opened.caseFile().frameworks().meanings());
     addPeople(
-        !command.warnings().isEmpty()
-            || new WarnedAddresses(
-                    opened.caseFile().journal(), opened.caseFile().frameworks().meanings())
-                .hasWarnings());
+        addresses.hidesAny() || command.warnings().stream().anyMatch(ContactWarning::hidesAddress));
     addWarnings(command.warnings());
+    keepHidden(addresses);
+  }
+
+  /** Adding a referral reveals nothing, so a "no" about an address that is hidden is left out. */
+  private void keepHidden(WarnedAddresses addresses) {
+    Map<String, PersonWarnings> soFar = new HashMap<>();
+    for (int index = 0; index < changes.size(); index++) {
+      Change change = changes.get(index);
+      Optional<String> member = WarnedAddresses.memberOf(change.event());
+      if (member.isPresent() && !WarnedAddresses.holdsFacts(change.event())) {
+        PersonWarnings before = soFar.computeIfAbsent(member.get(), addresses::of);
+        Map<String, Value> details = new HashMap<>(change.event().answers());
+        if (before.hidesAddress()
+            && details.remove(FamilyFields.HIDE_ADDRESS, new Value.YesNo(false))) {
+          changes.set(index, new Change(change.person(), change.event().withAnswers(details)));
+        }
+        soFar.put(member.get(), before.after(details));
+      }
+    }
   }
 
   List<Change> changes() {
@@ -248,12 +267,15 @@ final class FamilyMerger {
             people.containsKey(warning.person()) ? warning.person() : "warnings",
             "A warning can be recorded only for someone in the case. Add the person, or remove the warning.");
       }
-      if (warning.doNotContact()) {
+      if (warning.doNotContact() || (warning.hidesAddress() && !warning.warns())) {
+        Map<String, Value> mark =
+            warning.doNotContact()
+                ? Map.of(FamilyFields.DO_NOT_CONTACT, new Value.YesNo(true))
+                : Map.of();
         changes.add(
             new Change(
                 warning.person(),
-                new FamilyEvent.FamilyMemberChanged(
-                    member, Map.of(FamilyFields.DO_NOT_CONTACT, new Value.YesNo(true)))));
+                new FamilyEvent.FamilyMemberChanged(member, answered(mark, warning))));
       }
       if (warning.safetyWarning().filter(text -> !text.isBlank()).isPresent()) {
         String all =
@@ -265,9 +287,18 @@ final class FamilyMerger {
             new Change(
                 warning.person(),
                 new ContactEvent.ContactDetailsRecorded(
-                    member, Map.of(ContactFields.SAFETY_WARNING, new Value.Text(all)))));
+                    member,
+                    answered(Map.of(ContactFields.SAFETY_WARNING, new Value.Text(all)), warning))));
       }
     }
+  }
+
+  private static Map<String, Value> answered(Map<String, Value> details, ContactWarning warning) {
+    Map<String, Value> all = new HashMap<>(details);
+    warning
+        .hideAddress()
+        .ifPresent(hide -> all.put(FamilyFields.HIDE_ADDRESS, new Value.YesNo(hide)));
+    return all;
   }
 
   private static RollbackException refusal(String field, String message) {

@@ -24,6 +24,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SubjectFields;
+import org.candour.engine.protections.PersonWarnings;
 
 /**
  * Merges a referral's account of a person, and of their incident, into the case's. Blank details
@@ -31,7 +32,7 @@ import org.candour.engine.family.SubjectFields;
  * the user replaces it.
  *
  * @param framework the version that the case follows
- * @param warned whether the case, or the user, warns about contact with anyone
+ * @param warned whether the case, or the user, hides anyone's address
  */
 public record PersonMerge(
     Framework framework,
@@ -117,6 +118,11 @@ public record PersonMerge(
     if (referred.doNotContact()) {
       details.put(FamilyFields.DO_NOT_CONTACT, new Value.YesNo(true));
     }
+    PersonWarnings warnings = PersonWarnings.NONE.after(referred.details());
+    warnings
+        .answer()
+        .filter(hide -> warnings.any())
+        .ifPresent(hide -> details.put(FamilyFields.HIDE_ADDRESS, new Value.YesNo(hide)));
     return Stream.of(
             new FamilyEvent.FamilyMemberChanged(held.id(), details),
             SubjectStorage.eventFor(held, facts))
@@ -220,7 +226,9 @@ public record PersonMerge(
   /** The case may not link them to that person, and would then give agencies the address. */
   private boolean mayLiveWithSomeoneAtRisk() {
     return (referred.inHousehold() || sent.family().isAnySubject(referred))
-        && (warned || sent.family().members().stream().anyMatch(FamilyMember::doNotContact));
+        && (warned
+            || sent.family().members().stream()
+                .anyMatch(member -> PersonWarnings.NONE.after(member.details()).hidesAddress()));
   }
 
   private void addNames(Map<String, Value> details, Map<String, Value> facts) {

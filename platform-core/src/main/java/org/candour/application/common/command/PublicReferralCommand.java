@@ -120,9 +120,24 @@ public sealed interface PublicReferralCommand extends Command {
 
   /**
    * A warning about a member of the family or a person in the referral. It lifts no earlier one.
+   *
+   * @param hideAddress whether anyone would be in danger if their address were known
    */
   @Stored
-  record ContactWarning(String person, boolean doNotContact, Optional<String> safetyWarning) {}
+  record ContactWarning(
+      String person,
+      boolean doNotContact,
+      Optional<String> safetyWarning,
+      Optional<Boolean> hideAddress) {
+    /** Whether it gives a mark or a safety warning. */
+    public boolean warns() {
+      return doNotContact || safetyWarning.filter(text -> !text.isBlank()).isPresent();
+    }
+
+    public boolean hidesAddress() {
+      return hideAddress.orElse(warns());
+    }
+  }
 
   /** Declines the referral, which is kept for the scrutineer. */
   @Stored("DeclineReferral")

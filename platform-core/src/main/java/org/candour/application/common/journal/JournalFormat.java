@@ -159,6 +159,7 @@ public final class JournalFormat {
             .addMixIn(ReviewCommand.OpenReview.class, OpenReviewMixin.class)
             .addMixIn(ReferralCommand.ReferredFamily.class, ReferredFamilyMixin.class)
             .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
+            .addMixIn(PublicReferralCommand.ContactWarning.class, ContactWarningMixin.class)
             .addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
             .addMixIn(AgendaCommand.DisagreeOnItem.class, DisagreeOnItemMixin.class)
             .build();
@@ -312,6 +313,12 @@ public final class JournalFormat {
   interface AgreeActionsMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> how();
+  }
+
+  /** Omits an absent answer, to match requests serialised before the field existed. */
+  interface ContactWarningMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<Boolean> hideAddress();
   }
 
   /** Omits an absent measure or type, to match requests serialised before the fields existed. */

@@ -2,11 +2,15 @@ package org.candour.application.common.journal;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.Store;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.OldestReader;
 import org.candour.domain.journal.DelayEvent;
@@ -18,6 +22,9 @@ import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.protections.PersonWarnings;
+import org.candour.engine.protections.WarnedAddresses;
 
 /**
  * Refuses entries and policies that an earlier release cannot read, or would miscount, while one of
@@ -63,9 +70,61 @@ public final class RollingUpgrade {
   static void requireReadable(JournalEntry entry, Store.Tx tx) {
     JournalEvent event = entry.event();
     if (refuses(event.getClass(), tx)
+        || (asksAboutAddress(event) && isOlderServing(OldestReader.UNRELEASED, tx))
         || (answersInReport(event) && isOlderServing(OldestReader.RELEASE_1_1, tx))) {
       throw RollbackException.refused(UPGRADING);
     }
+  }
+
+  /**
+   * Returns an event as it can be recorded now. To an earlier release every mark or warning hides
+   * the address, so a "yes" beside one is left out rather than holding it up.
+   */
+  public static JournalEvent recordable(JournalEvent event, Store.Tx tx) {
+    return asksAboutAddress(event) ? event.withAnswers(recordable(event.answers(), tx)) : event;
+  }
+
+  /** The same for a referral that waits for the business unit. It refuses any other answer. */
+  public static ReferralCommand.Refer recordable(ReferralCommand.Refer referral, Store.Tx tx) {
+    return new ReferralCommand.Refer(
+        referral.type(),
+        referral.agency(),
+        referral.facts(),
+        referral.answers(),
+        referral
+            .family()
+            .map(
+                family ->
+                    new ReferralCommand.ReferredFamily(
+                        requireRecordable(family.subject(), tx),
+                        family.relatives().stream()
+                            .map(details -> requireRecordable(details, tx))
+                            .toList(),
+                        family.subjects())));
+  }
+
+  private static Map<String, Value> requireRecordable(Map<String, Value> details, Store.Tx tx) {
+    Map<String, Value> rest = recordable(details, tx);
+    if (rest.containsKey(FamilyFields.HIDE_ADDRESS)
+        && isOlderServing(OldestReader.UNRELEASED, tx)) {
+      throw RollbackException.refused(UPGRADING);
+    }
+    return rest;
+  }
+
+  private static Map<String, Value> recordable(Map<String, Value> details, Store.Tx tx) {
+    Map<String, Value> rest = new HashMap<>(details);
+    return rest.remove(FamilyFields.HIDE_ADDRESS, new Value.YesNo(true))
+            && PersonWarnings.needsAnswer(rest)
+            && isOlderServing(OldestReader.UNRELEASED, tx)
+        ? rest
+        : details;
+  }
+
+  private static boolean asksAboutAddress(JournalEvent event) {
+    return event.answers().containsKey(FamilyFields.HIDE_ADDRESS)
+        && WarnedAddresses.memberOf(event).isPresent()
+        && !WarnedAddresses.holdsFacts(event);
   }
 
   /** Refuses a policy while a node that cannot parse it is serving. */

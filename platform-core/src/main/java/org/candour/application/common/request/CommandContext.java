@@ -9,6 +9,7 @@ import org.candour.application.common.command.Command;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.domain.body.Actor;
@@ -108,7 +109,7 @@ public record CommandContext(RequestContext request, CommandOptions options, Fil
   public Proposal proposal(List<JournalEvent> events) {
     Actor actor = new Actor(person(), caller().capacities().stream().findFirst().orElse("no role"));
     return new Proposal(
-        events.stream().map(this::withReason).toList(),
+        events.stream().map(event -> RollingUpgrade.recordable(withReason(event), tx())).toList(),
         happened(),
         now(),
         actor,

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
@@ -284,6 +285,47 @@ class RedactedCopyTest {
         new FamilyCommand.ChangeFamilyMember(
             MOTHER, Map.of("do-not-contact", new Value.YesNo(false))));
     assertThat(List.of(earlier, later)).noneMatch(isHidden);
+  }
+
+  @Test
+  void leaves_out_telephone_numbers_and_warnings_whatever_is_answered_about_the_address(
+      TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings family = family(at);
+    Value no = new Value.YesNo(false);
+    family.execute(new FamilyCommand.ChangeFamilyMember(MOTHER, Map.of("hide-address", no)));
+    family.execute(new ContactCommand.ChangeContactDetails(FATHER, Map.of("hide-address", no)));
+
+    assertThat(List.copyOf(family.view().withoutRestricted().history()).toString())
+        .contains("Quince", "Medlar");
+    assertThat(family.view().family().member(MOTHER).orElseThrow().doNotContact()).isTrue();
+    Request evie = request(family, "Evie Hartwell", "2023-05-14");
+    // The business unit chooses to include everyone's ordinary details.
+    Supplier<String> copy =
+        () ->
+            evie.copy(
+                evie.selection(
+                    Optional.empty(),
+                    evie.leftOut().stream()
+                        .filter(item -> !item.id().matches(".*/(whereabouts|warning)-.*"))
+                        .collect(
+                            Collectors.toMap(
+                                BundlePreview.LeftOut::id,
+                                item -> InclusionReason.ALREADY_KNOWN))));
+    assertThat(copy.get())
+        .contains("Large print")
+        .doesNotContain("Whitby", "900123", "in danger if");
+
+    family.execute(
+        new ContactCommand.ChangeContactDetails(
+            FATHER, Map.of("safety-warning", new Value.NotKnown())));
+    family.execute(new FamilyCommand.ChangeFamilyMember(MOTHER, Map.of("do-not-contact", no)));
+    assertThat(copy.get()).contains("900123");
+
+    family.execute(
+        new FamilyCommand.ChangeFamilyMember(
+            MOTHER, Map.of("hide-address", new Value.YesNo(true))));
+    assertThat(copy.get()).doesNotContain("900123", "Quince");
   }
 
   private static Siblings withResident(SearchScenario at, String child, String address) {

@@ -27,6 +27,7 @@ import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
@@ -148,6 +149,48 @@ class RestrictedAnswersTest {
         .extracting(SectionGap::text)
         .anyMatch(gap -> gap.contains("unsafe address"));
     assertThat(paper("auditor")).doesNotContainIgnoringCase("quince");
+  }
+
+  @Test
+  void and_a_warned_address_are_in_no_download_of_a_reader_who_cannot_see_the_warning(
+      TestStore db) {
+    at =
+        new ReportFixture(
+            DecidedCase.on(db),
+            ReportFixture.policy(PathwayFixtures.withRestrictableReturns(), List.of("summary")));
+    council =
+        new RestrictableReturn(at.decided().at(), at.framework(), at.decided().reference())
+            .send(OPEN, "Officers took her to 3 Quince Lane.");
+    council.grantAccess("auditor");
+    for (CaseCommand command :
+        List.of(
+            new FamilyCommand.AddRelative(
+                Map.of(
+                    "name",
+                    new Value.Text("Petra Voss"),
+                    "address",
+                    new Value.Text("3 Quince Lane, Oakby"))),
+            new ContactCommand.ChangeContactDetails(
+                "relative-1", Map.of("safety-warning", new Value.Text("He must not find her."))))) {
+      done(
+          at.casework()
+              .cases()
+              .execute(at.user("manager"), council.reference(), command, CommandOptions.now()));
+    }
+
+    CaseView view = council.seenBy("auditor");
+    assertThat(List.copyOf(view.history()).toString())
+        .contains("Quince")
+        .doesNotContain("find her");
+    assertThat(
+            List.of(
+                ChronologyDocuments.of(view).paper().toString(),
+                List.copyOf(view.withoutRestricted().history()).toString()))
+        .allSatisfy(
+            download ->
+                assertThat(download)
+                    .contains("Officers took her")
+                    .doesNotContain("Quince", "find her"));
   }
 
   private void markUnsafe() {

@@ -17,6 +17,7 @@ import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.HideAddressQuestion;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FieldError;
@@ -54,7 +55,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
 
   private List<Field> fields() {
     if (isSubject()) {
-      return FamilyFields.ofSubject(view.framework());
+      return HideAddressQuestion.without(FamilyFields.ofSubject(view.framework()));
     }
     Family family = view.family();
     List<Option> people =
@@ -66,7 +67,12 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
         .filter(id -> people.stream().noneMatch(person -> person.id().equals(id)))
         .distinct()
         .forEach(id -> people.add(new Option(id, "A person who has been removed")));
-    return FamilyFields.ofRelative(people);
+    return HideAddressQuestion.without(FamilyFields.ofRelative(people));
+  }
+
+  private HideAddressQuestion hideAddress() {
+    return HideAddressQuestion.about(
+        member.map(FamilyMember::id).orElse(""), view, PREFIX + FamilyFields.HIDE_ADDRESS);
   }
 
   private EditedAnswers edits() {
@@ -80,6 +86,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
   List<FieldError> errors() {
     List<FieldError> errors = new ArrayList<>(conflicts());
     errors.addAll(FormAnswers.read(PREFIX, edits().editedFields(), submitted).errors());
+    errors.addAll(hideAddress().errors(edits().changes(), submitted));
     if (view.family().hasSeveralSubjects()) {
       requirePerson(FamilyFields.RELATIONSHIP, FamilyFields.RELATED_TO, errors);
       requirePerson(FamilyFields.SECOND_RELATIONSHIP, FamilyFields.SECOND_RELATED_TO, errors);
@@ -96,7 +103,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
 
   /** Returns the command, or empty if the form changes nothing. */
   Optional<CaseCommand> command() {
-    Map<String, Value> changes = new HashMap<>(edits().changes());
+    Map<String, Value> changes = new HashMap<>(hideAddress().addTo(edits().changes(), submitted));
     edits().cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
     changes
         .entrySet()
@@ -154,6 +161,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
         moreOpen,
         view.family().hasSeveralSubjects() ? "Select a person" : "",
         FamilyQuestions.of(PREFIX, fields(), edits().forRedisplay(), errors),
+        hideAddress(),
         edits().shown());
   }
 
@@ -174,5 +182,6 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
       boolean moreOpen,
       String personPrompt,
       Map<String, Question> questions,
+      HideAddressQuestion hideAddress,
       String fingerprints) {}
 }

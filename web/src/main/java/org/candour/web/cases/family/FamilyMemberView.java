@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.rule.Sentence;
@@ -15,6 +16,7 @@ import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relatives;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
@@ -56,7 +58,7 @@ public record FamilyMemberView(
         family.canRemove(member),
         member.doNotContact(),
         hasSafetyWarning(view, member),
-        details(family, member),
+        details(family, member, isAddressHidden(view, member)),
         FamilyPage.url(view) + Urls.of("members", member.id()));
   }
 
@@ -72,7 +74,14 @@ public record FamilyMemberView(
         .isPresent();
   }
 
-  private static List<AnswerLine> details(Family family, FamilyMember member) {
+  /** Other readers are not told, because it could point to a safety warning. */
+  private static boolean isAddressHidden(CaseView view, FamilyMember member) {
+    return FamilyPermissions.canChange(view)
+        && new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings())
+            .hides(member.id(), Long.MAX_VALUE);
+  }
+
+  private static List<AnswerLine> details(Family family, FamilyMember member, boolean hidden) {
     Map<String, Optional<String>> lines = new LinkedHashMap<>();
     lines.put(
         "Relationship",
@@ -90,7 +99,7 @@ public record FamilyMemberView(
     lines.put(
         "In the same household",
         Optional.ofNullable(member.details().get(FamilyFields.HOUSEHOLD)).map(Value::displayText));
-    lines.put("Address", member.address());
+    lines.put(hidden ? "Address (hidden from agencies)" : "Address", member.address());
     lines.put("Sex", member.sex().map(sex -> sex.option().label()));
     lines.put("Ethnicity", member.ethnicity());
     lines.put("Health or disability", member.disability());

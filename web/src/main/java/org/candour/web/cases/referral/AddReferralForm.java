@@ -22,10 +22,12 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relationship;
+import org.candour.engine.protections.PersonWarnings;
 import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.HideAddressQuestion;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
@@ -62,6 +64,10 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
     Control<PersonChoice.Place> place() {
       return Control.choice(
           id, List.of(PersonChoice.Place.values()), Enum::name, "Select what to do with " + name());
+    }
+
+    public HideAddressQuestion hideAddress() {
+      return new HideAddressQuestion(id + "-hide-address", PersonWarnings.NONE);
     }
 
     Control<String> warning() {
@@ -140,7 +146,8 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
                     .onlyIf(data -> !living().isEmpty()))
             .controls(living().stream().map(Person::warning).toList())
             .check(this::conflictErrors)
-            .check(this::warningErrors);
+            .check(this::warningErrors)
+            .check(this::addressErrors);
     for (Person person : inCase().toList()) {
       flow = flow.refusalAt(person.id(), person.warning().name());
     }
@@ -157,6 +164,14 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
                     ? "Select “Do not contact”, enter a safety warning or select that the person is not listed. If there is none to add, select no"
                     : "You entered a warning. Select yes to keep it, or remove it"))
         : List.of();
+  }
+
+  private List<FieldError> addressErrors(FormData data) {
+    return living().stream()
+        .filter(
+            person -> warning(person, data).warns() && person.hideAddress().answer(data).isEmpty())
+        .map(person -> person.hideAddress().missing())
+        .toList();
   }
 
   PublicReferralCommand.AddReferral command(FormData data) {
@@ -193,14 +208,17 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
 
   private List<ContactWarning> warnings(FormData data) {
     return everyone()
-        .map(
-            person ->
-                new ContactWarning(
-                    person.id(),
-                    data.is(person.id() + "-no-contact", "yes"),
-                    person.warning().find(data)))
-        .filter(warning -> warning.doNotContact() || warning.safetyWarning().isPresent())
+        .map(person -> warning(person, data))
+        .filter(warning -> warning.warns() || warning.hidesAddress())
         .toList();
+  }
+
+  private static ContactWarning warning(Person person, FormData data) {
+    return new ContactWarning(
+        person.id(),
+        data.is(person.id() + "-no-contact", "yes"),
+        person.warning().find(data),
+        person.hideAddress().answer(data));
   }
 
   private List<Person> namesakes(Person person) {
@@ -215,9 +233,9 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
   /** Returns where the referral disagrees with the case about whoever the person is said to be. */
   public List<Conflict> conflicts(Person person, FormData data) {
     boolean warned =
-        !warnings(data).isEmpty()
+        warnings(data).stream().anyMatch(ContactWarning::hidesAddress)
             || new WarnedAddresses(Journal.of(target.history()), target.frameworks().meanings())
-                .hasWarnings();
+                .hidesAny();
     return sameAs(person, data)
         .map(
             held ->

@@ -19,7 +19,9 @@ import org.candour.domain.time.PartialDate;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.protections.PersonWarnings;
 import org.candour.engine.protections.RestrictedWords;
+import org.candour.web.cases.HideAddressQuestion;
 import org.candour.web.cases.family.FamilyQuestions;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
@@ -74,7 +76,8 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
   }
 
   private FormAnswers subject() {
-    return FormAnswers.read(SUBJECT, FamilyFields.ofSubject(framework), submitted);
+    return FormAnswers.read(
+        SUBJECT, HideAddressQuestion.without(FamilyFields.ofSubject(framework)), submitted);
   }
 
   FormAnswers slot(int number) {
@@ -93,7 +96,20 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
 
   Optional<ReferralCommand.ReferredFamily> family() {
     return ReferralCommand.ReferredFamily.of(
-        FamilyQuestions.known(subject().values()), relatives());
+        withTick(FamilyQuestions.known(subject().values())),
+        relatives().stream().map(ReferralFamilyForm::withTick).toList());
+  }
+
+  /**
+   * The form's one tick says both that they must not be contacted and that it is not safe to say
+   * where they live.
+   */
+  private static Map<String, Value> withTick(Map<String, Value> details) {
+    Map<String, Value> both = new LinkedHashMap<>(details);
+    if (PersonWarnings.needsAnswer(details)) {
+      both.put(FamilyFields.HIDE_ADDRESS, new Value.YesNo(true));
+    }
+    return both;
   }
 
   /**

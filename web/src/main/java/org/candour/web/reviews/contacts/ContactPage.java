@@ -13,6 +13,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.family.FamilyFields;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Badge;
@@ -73,7 +74,11 @@ public record ContactPage(
         person.fields().stream()
             .filter(
                 field ->
-                    !Set.of(ContactFields.NAME, ContactFields.SAFETY_WARNING).contains(field.id()))
+                    !Set.of(
+                            ContactFields.NAME,
+                            ContactFields.SAFETY_WARNING,
+                            FamilyFields.HIDE_ADDRESS)
+                        .contains(field.id()))
             .flatMap(
                 field ->
                     person

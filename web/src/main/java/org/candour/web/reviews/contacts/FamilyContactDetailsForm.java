@@ -11,7 +11,9 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.family.FamilyFields;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.HideAddressQuestion;
 import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -27,19 +29,25 @@ record FamilyContactDetailsForm(ContactsView view, Contact person) {
       FormFrame frame,
       String person,
       List<Question> questions,
+      HideAddressQuestion hideAddress,
       String fingerprints,
       boolean usesFamilyAddress) {}
 
   FormFlow flow() {
     return FormFlow.of(this::page)
         .controls(new ContactQuestions(fields()).controls())
-        .check(data -> edits(data).conflicts(field -> "A colleague"));
+        .check(data -> edits(data).conflicts(field -> "A colleague"))
+        .check(data -> hideAddress().errors(edits(data).changes(), data));
+  }
+
+  private HideAddressQuestion hideAddress() {
+    return HideAddressQuestion.about(person.id(), view.caseView(), FamilyFields.HIDE_ADDRESS);
   }
 
   /** Returns the command, or empty if the form changes nothing. */
   Optional<CaseCommand> command(FormData data) {
     EditedAnswers edits = edits(data);
-    Map<String, Value> changes = new HashMap<>(edits.changes());
+    Map<String, Value> changes = new HashMap<>(hideAddress().addTo(edits.changes(), data));
     edits.cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
     return changes.isEmpty()
         ? Optional.empty()
@@ -55,7 +63,7 @@ record FamilyContactDetailsForm(ContactsView view, Contact person) {
 
   /** The family record holds a person's address. One that was stored here can still be changed. */
   private List<Field> fields() {
-    return person.fields().stream()
+    return HideAddressQuestion.without(person.fields()).stream()
         .filter(
             field ->
                 !field.id().equals(ContactFields.POSTAL_ADDRESS)
@@ -80,6 +88,7 @@ record FamilyContactDetailsForm(ContactsView view, Contact person) {
             new FormFrame(CaseHeader.name(view.caseView()), heading, action, back()),
             ContactLine.title(person),
             new ContactQuestions(fields()).toView(edits.forRedisplay(), form.errors()),
+            hideAddress(),
             edits.shown(),
             !person.isPractitioner() && person.detail(ContactFields.POSTAL_ADDRESS).isEmpty()));
   }

@@ -95,6 +95,29 @@ class FamilyPagesTest {
   }
 
   @Test
+  void a_new_mark_needs_an_answer_about_the_address_and_none_is_preselected() {
+    FamilyMemberForm marked = form("relative-2", "detail-do-not-contact", "yes");
+    FamilyMemberForm answered =
+        form("relative-2", "detail-do-not-contact", "yes", "detail-hide-address", "no");
+
+    assertThat(marked.errors()).singleElement().asString().contains("detail-hide-address");
+    assertThat(answered.errors()).isEmpty();
+    assertThat(answered.command())
+        .contains(
+            new FamilyCommand.ChangeFamilyMember(
+                "relative-2",
+                Map.of(
+                    "do-not-contact",
+                    new Value.YesNo(true),
+                    "hide-address",
+                    new Value.YesNo(false))));
+    assertThat(form("relative-1", "detail-note", "Moved").errors()).isEmpty();
+    assertThat(render("member", fixture.view("manager"), form("relative-1").page(List.of())))
+        .contains("Would anyone be in danger", "The address is hidden now")
+        .doesNotContainPattern("<input[^>]*detail-hide-address[^>]*checked");
+  }
+
+  @Test
   void a_change_saves_only_what_was_edited_or_cleared() {
     FamilyMemberForm form =
         form(

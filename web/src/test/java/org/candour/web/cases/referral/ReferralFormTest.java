@@ -123,6 +123,9 @@ class ReferralFormTest {
         .contains("Sam", RestrictedWords.MARKER)
         .doesNotContain("Refuge");
     assertThat(referral.family().toString()).contains("Refuge");
+    assertThat(referral.family().orElseThrow().relatives().get(0))
+        .containsEntry("do-not-contact", new Value.YesNo(true))
+        .containsEntry("hide-address", new Value.YesNo(true));
   }
 
   @Test

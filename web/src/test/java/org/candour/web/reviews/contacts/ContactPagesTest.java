@@ -153,7 +153,7 @@ class ContactPagesTest {
 
     assertThat(TestPageRenderer.html(details.flow().show()))
         .contains("value=\"Polish\"")
-        .contains("Letters go to the address")
+        .contains("Letters go to the address", "Would anyone be in danger")
         .doesNotContain("postal-address");
     assertThat(details.command(formData("telephone", "01632 960 001", "language", "Polish")))
         .isEmpty();
@@ -161,6 +161,15 @@ class ContactPagesTest {
         .contains(
             new ContactCommand.ChangeContactDetails(
                 "relative-1", Map.of("telephone", new Value.NotKnown())));
+    assertThat(details.command(formData("safety-warning", "Go in pairs.", "hide-address", "no")))
+        .contains(
+            new ContactCommand.ChangeContactDetails(
+                "relative-1",
+                Map.of(
+                    "safety-warning",
+                    new Value.Text("Go in pairs."),
+                    "hide-address",
+                    new Value.YesNo(false))));
   }
 
   @Test
