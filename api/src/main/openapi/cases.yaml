@@ -632,6 +632,59 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/protections:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getProtections
+      tags: [cases]
+      summary: List what a case protects, and what that withholds
+      description: For the business unit; 404 for other users. The response gives the words that are withheld from others.
+      responses:
+        "200":
+          description: Every protection that is in force, in the order in which they were set.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Protections" }
+  /partnerships/{partnership}/cases/{reference}/protections/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    post:
+      operationId: reviewProtection
+      tags: [cases]
+      summary: Keep or lift a protection, or allow a phrase
+      description: For the business unit. `do` selects the decision. It can be made in a case that has been closed.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ProtectionEntry" }
+            examples:
+              keep:
+                summary: Keep a copied conflict of interest
+                value: { do: keep, protection: "conflict:p-1" }
+              lift:
+                summary: Lift a hidden address, with one copy
+                value: { do: lift, protection: "address:relative-1", reason: The wrong person was marked., copies: [NO-2026-0002] }
+              allow:
+                summary: Allow a stock phrase
+                value: { do: allow, protection: "quotation:14", phrase: Domestic abuse incident, reason: It identifies nobody. }
+      responses:
+        "200":
+          description: The decision was recorded.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Protections" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/cases/{reference}/journal:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -1836,6 +1889,75 @@ components:
         facts: { description: "The facts that identify the case, or that a deadline or branch depends on." }
     UnderWayStep:
       x-record: org.candour.api.cases.underway.UnderWayPreviewResponse$Offered
+    ProtectionEntry:
+      description: A decision about a protection, selected by `do`. `protection` is the `id` of one of the case's protections.
+      oneOf:
+        - $ref: "#/components/schemas/KeepProtection"
+        - $ref: "#/components/schemas/LiftProtection"
+        - $ref: "#/components/schemas/AllowPhrase"
+      discriminator:
+        propertyName: do
+        mapping:
+          keep: "#/components/schemas/KeepProtection"
+          lift: "#/components/schemas/LiftProtection"
+          allow: "#/components/schemas/AllowPhrase"
+    KeepProtection:
+      description: Marks a protection, and the phrases that it now withholds, as checked.
+      type: object
+      required: [do, protection]
+      properties:
+        do: { type: string, enum: [keep] }
+        protection: { type: string, maxLength: 1000 }
+    LiftProtection:
+      description: Ends a protection. Its other copies stay in force, and must be checked again.
+      type: object
+      required: [do, protection, reason]
+      properties:
+        do: { type: string, enum: [lift] }
+        protection: { type: string, maxLength: 1000 }
+        reason: { type: string, maxLength: 20000 }
+        copies:
+          type: array
+          maxItems: 100
+          items: { type: string, maxLength: 200 }
+          description: The references of the cases whose copies are to be lifted too.
+    AllowPhrase:
+      description: Stops a protection from withholding or refusing one phrase. A house or postcode cannot be allowed.
+      type: object
+      required: [do, protection, phrase, reason]
+      properties:
+        do: { type: string, enum: [allow] }
+        protection: { type: string, maxLength: 1000 }
+        phrase: { type: string, maxLength: 20000, description: The `text` of one of the protection's phrases. }
+        reason: { type: string, maxLength: 20000 }
+    Protections:
+      x-record: org.candour.api.cases.protections.ProtectionsResponse
+      properties:
+        notes: { description: "What else a decision did, such as which copies stay in force. Empty for a read." }
+    Protection:
+      x-record: org.candour.api.cases.protections.ProtectionsResponse$Item
+      properties:
+        subject: { description: "Whom or what it is about: a person, an address, a question or a file." }
+        copy: { description: Whether it was copied from another record. }
+        setBy: { description: The name of the person who set it. Absent for a copy. }
+        checked: { description: "False while it is a copy, or withholds a phrase, that nobody has kept." }
+        sources: { description: Where a copy came from. Empty if that was not recorded. }
+        copies: { description: "Its direct copies, in cases that the caller can open." }
+        otherCopies: { description: How many more cases have a direct copy. }
+    ProtectionSource:
+      x-record: org.candour.api.cases.protections.ProtectionsResponse$CopiedFrom
+      properties:
+        reference: { description: The case or referral. Absent unless the caller can open it. }
+        referral: { description: Whether `reference` is that of a public referral. }
+        state: { description: What has become of the original. It is `hidden` if the caller cannot open its record. }
+    ProtectionCopy:
+      x-record: org.candour.api.cases.protections.ProtectionsResponse$CopiedTo
+    ProtectionPhrase:
+      x-record: org.candour.api.cases.protections.ProtectionsResponse$Words
+      properties:
+        places: { description: The entries in this case that repeat it. }
+        canAllow: { description: "False for a house or postcode, and once it is allowed." }
+        alsoCovered: { description: Whether another protection in this case withholds it too. }
     AccessRequest:
       type: object
       required: [reference, reason]

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.api.cases.CaseCommandParser;
 import org.candour.api.cases.access.AccessCommandParser;
+import org.candour.api.cases.protections.ProtectionCommandParser;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
@@ -58,6 +59,8 @@ class LimitsTest {
               (json, any) -> AccessCommandParser.request(json),
               "AccessEntry",
               (json, any) -> AccessCommandParser.read(json),
+              "ProtectionEntry",
+              (json, any) -> ProtectionCommandParser.read(json),
               "MeetingCall",
               (json, any) -> MeetingCommandParser.call(json, "panel"),
               "DutyEntry",

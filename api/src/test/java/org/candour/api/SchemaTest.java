@@ -15,6 +15,7 @@ import org.candour.api.assurance.scrutiny.ScrutinyAuditCommandParser;
 import org.candour.api.cases.CaseCommandParser;
 import org.candour.api.cases.CasePartsResponse;
 import org.candour.api.cases.access.AccessCommandParser;
+import org.candour.api.cases.protections.ProtectionCommandParser;
 import org.candour.api.cases.returns.ReturnCommandParser;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.problem.Problem;
@@ -71,6 +72,7 @@ class SchemaTest {
     assertEquals(CaseCommandParser.names(), commands("CaseEntry"));
     assertEquals(PeopleCommandParser.names(), commands("PeopleEntry"));
     assertEquals(AccessCommandParser.names(), commands("AccessEntry"));
+    assertEquals(ProtectionCommandParser.names(), commands("ProtectionEntry"));
     assertEquals(ReturnCommandParser.names(), commands("ReturnEntry"));
     assertEquals(MinutesCommandParser.names(), commands("MinutesEntry"));
     assertEquals(LearningCommandParser.names(), commands("LearningEntry"));
