@@ -52,7 +52,7 @@ final class ProtectionValidator {
                   lifted
                       ? "This protection has already been lifted. Nothing more was changed."
                       : "This protection is not in force in this case. Nothing was changed.")
-              .withRemedy("Reload the page to see the protections that remain."));
+              .withRemedy("Check the protections that remain."));
     } else if (event.decision() != Decision.KEEP) {
       result.addViolation(
           NarrativeCheck.required(

@@ -77,8 +77,8 @@ public record ProtectionCard(
       case ADDRESS, HOUSE -> "Hidden address: " + subject;
       case DO_NOT_CONTACT -> "Do not contact: " + subject;
       case SAFETY_WARNING -> "Safety warning: " + subject;
-      case RESTRICTED_ANSWER -> "Restricted answer: " + subject;
-      case RESTRICTED_FILE -> "Restricted file: " + subject;
+      case RESTRICTED_ANSWER -> "Restricted answer from " + subject;
+      case RESTRICTED_FILE -> "Restricted file from " + subject;
       case QUOTATION -> subject;
       case CONFLICT -> "Conflict of interest: " + subject;
     };
