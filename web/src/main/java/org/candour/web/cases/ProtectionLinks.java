@@ -1,11 +1,11 @@
 package org.candour.web.cases;
 
-import org.candour.engine.referrals.CaseReferral;
-import java.util.Set;
 import java.time.Instant;
+import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.referrals.CaseReferral;
 
 /**
  * Links from a case's text to its protections. The business unit reads everything, so without them
@@ -23,7 +23,7 @@ public record ProtectionLinks(String url, Set<Long> entries) {
 
   /** Returns the URL of a case's protections, or an empty string if it withholds no text. */
   public static String ofCase(CaseView view) {
-    return view.caller().inBusinessUnit() && !RestrictedContent.in(view.history()).isEmpty()
+    return view.caller().canReviewProtections() && !RestrictedContent.in(view.history()).isEmpty()
         ? url(view.caller(), view.reference())
         : "";
   }
@@ -38,8 +38,10 @@ public record ProtectionLinks(String url, Set<Long> entries) {
     Instant recorded = referral.entry().entry().metadata().recorded();
     ProtectionLinks links = of(view);
     return view.history().stream()
-        .filter(entry -> entry.metadata().recorded().equals(recorded))
-        .anyMatch(entry -> links.entries().contains(entry.sequence())) ? links.url() : "";
+            .filter(entry -> entry.metadata().recorded().equals(recorded))
+            .anyMatch(entry -> links.entries().contains(entry.sequence()))
+        ? links.url()
+        : "";
   }
 
   /** Returns the URL if part of an entry is withheld, or else an empty string. */

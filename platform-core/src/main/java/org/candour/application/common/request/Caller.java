@@ -170,6 +170,11 @@ public record Caller(
     return inBusinessUnit;
   }
 
+  /** Whether they may see a case's protections, and keep or lift them. */
+  public boolean canReviewProtections() {
+    return inBusinessUnit;
+  }
+
   public boolean canManageMeetings() {
     return inBusinessUnit;
   }

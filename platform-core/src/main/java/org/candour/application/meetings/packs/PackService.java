@@ -1,9 +1,5 @@
 package org.candour.application.meetings.packs;
 
-import org.candour.engine.protections.RestrictedContent;
-import org.candour.application.cases.CaseView;
-import java.util.stream.Stream;
-import org.candour.application.meetings.MeetingView;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,6 +7,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.StoredFileService;
 import org.candour.application.common.cdi.SingletonBean;
@@ -30,7 +28,9 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.notes.NoteRepository;
 import org.candour.application.common.store.notes.OwnNoteRow;
+import org.candour.application.meetings.MeetingView;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.proof.ByteString;
 
 /**
@@ -79,7 +79,7 @@ public class PackService {
         rows.stream().map(row -> line(request, row)).toList(),
         canCreate ? PackPreparer.newParts(content, rows).size() : 0,
         canCreate,
-        request.caller().inBusinessUnit() ? protectedCases(request, content) : List.of());
+        request.caller().canReviewProtections() ? protectedCases(request, content) : List.of());
   }
 
   private static List<String> protectedCases(RequestContext request, PackContent content) {

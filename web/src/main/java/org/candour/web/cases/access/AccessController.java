@@ -77,14 +77,16 @@ public class AccessController extends AbstractTaskController {
   @Path(DECISIONS)
   public Response decide(@PathParam("what") String decision, FormData data) {
     Caller caller = caller();
-    require(caller.inBusinessUnit());
+    require(caller.canReviewProtections());
     ProtectionForm form = new ProtectionForm(decision, data);
     return thenNextTask(
         () ->
             form.addChecks(flow(caller))
                 .submit(
                     data,
-                    options -> protectionService.execute(caller.user(), reference, form.command(), options),
+                    options ->
+                        protectionService.execute(
+                            caller.user(), reference, form.command(), options),
                     reviewed -> confirm(caller, form.confirmation(), reviewed.notes())));
   }
 
