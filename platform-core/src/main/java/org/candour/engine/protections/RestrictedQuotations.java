@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Markup;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ErasureEvent;
@@ -328,14 +328,41 @@ final class RestrictedQuotations {
 
   private JournalEntry withheld(JournalEntry entry) {
     Map<String, Value> answers = new HashMap<>(entry.event().answers());
-    AnswerText.rewrite(
-            journal.find(entry.sequence()).orElseThrow().entry(),
-            text ->
-                RestrictedWords.replace(
-                    text.text(),
-                    quotationsIn(text).stream().map(text::spanOf).toList(),
-                    passage -> Markup.mask(passage, RestrictedWords.MARKER)))
+    AnswerText.rewrite(journal.find(entry.sequence()).orElseThrow().entry(), this::withheld)
         .forEach(answers::replace);
     return entry.withEvent(entry.event().withAnswers(answers));
+  }
+
+  private String withheld(AnswerText text) {
+    List<QuotedWords> quoted = quotationsIn(text);
+    Map<Boolean, List<Span>> byIsAddress =
+        quoted.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    quotation -> quotesAddress(quotation, text),
+                    Collectors.mapping(text::spanOf, Collectors.toList())));
+    return RestrictedWords.withhold(
+        text.text(),
+        byIsAddress.getOrDefault(false, List.of()),
+        byIsAddress.getOrDefault(true, List.of()));
+  }
+
+  /**
+   * A sent report does not record which kind it quotes from another record, so the words decide: a
+   * place, or a word or two that closely follow one, such as its town.
+   */
+  private boolean quotesAddress(QuotedWords quoted, AnswerText text) {
+    if (!quoted.source().equals(RestrictedContent.ELSEWHERE)) {
+      return addresses.contains(quoted.source());
+    }
+    Span span = text.spanOf(quoted);
+    return RestrictedWords.isPlace(text.text().substring(span.start(), span.end()))
+        || (quoted.to() - quoted.from() < RestrictedWords.FEWEST_WORDS
+            && quotationsIn(text).stream()
+                .anyMatch(
+                    before ->
+                        before.from() < before.to()
+                            && before.to() == quoted.from()
+                            && quotesAddress(before, text)));
   }
 }

@@ -44,7 +44,7 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
    * A shorter sentence occurs by coincidence, so it counts only at the edge of a quotation or
    * beside a longer one.
    */
-  private static final int FEWEST_WORDS = 3;
+  static final int FEWEST_WORDS = 3;
 
   private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?])\\s+|\\R");
   private static final String BETWEEN_SENTENCES = ".!? \r\n";
@@ -79,16 +79,7 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
 
   /** Returns the phrases of an address. One without a street or postcode counts as a sentence. */
   static RestrictedWords ofAddress(String address) {
-    Set<String> places =
-        Stream.of(
-                PlacePhrases.ofAddress(address),
-                PlacePhrases.ofOneHouse(address),
-                PlacePhrases.ofNumberAndName(address))
-            .flatMap(Set::stream)
-            .filter(phrase -> !phrase.stream().allMatch(Placeholders::isPlaceholder))
-            .map(phrase -> String.join(" ", phrase))
-            .filter(place -> !MARKER_WORDS.contains(place))
-            .collect(Collectors.toSet());
+    Set<String> places = placesIn(address);
     return places.isEmpty()
         ? new RestrictedWords(Set.of(), of(address, List.of()).distinctive().sentences, Set.of())
         : new RestrictedWords(
@@ -97,6 +88,18 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
             PlacePhrases.linesOf(address).stream()
                 .map(line -> String.join(" ", line))
                 .collect(Collectors.toSet()));
+  }
+
+  private static Set<String> placesIn(String address) {
+    return Stream.of(
+            PlacePhrases.ofAddress(address),
+            PlacePhrases.ofOneHouse(address),
+            PlacePhrases.ofNumberAndName(address))
+        .flatMap(Set::stream)
+        .filter(phrase -> !phrase.stream().allMatch(Placeholders::isPlaceholder))
+        .map(phrase -> String.join(" ", phrase))
+        .filter(place -> !MARKER_WORDS.contains(place))
+        .collect(Collectors.toSet());
   }
 
   public static RestrictedWords union(Stream<RestrictedWords> all) {
@@ -243,9 +246,36 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
     return position;
   }
 
-  /** Returns the text with the {@link #MARKER} in place of each restricted passage. */
+  /**
+   * Returns the text with the {@link #MARKER} in place of each address, and of each sentence that
+   * has restricted words.
+   */
   public String withholdFrom(String text) {
-    return replaceIn(text, passage -> Markup.mask(passage, MARKER));
+    if (isEmpty()) {
+      return text;
+    }
+    ApparentText apparent = new ApparentText(text);
+    WordIndex index = new WordIndex(apparent.text());
+    return withhold(
+        text, withoutAddresses().in(apparent, index), onlyAddresses().in(apparent, index));
+  }
+
+  /** Withholds the sentences around some quotations, and no more than the addresses themselves. */
+  static String withhold(String text, List<Span> quotations, List<Span> addresses) {
+    List<Span> withheld = new ArrayList<>(addresses);
+    if (!quotations.isEmpty()) {
+      SentenceBounds bounds = new SentenceBounds(text);
+      quotations.stream()
+          .filter(span -> span.start() < span.end())
+          .map(bounds::around)
+          .forEach(withheld::add);
+    }
+    return replace(text, withheld, passage -> Markup.mask(passage, MARKER));
+  }
+
+  /** Whether some words are a house, a street or a postcode, and nothing more. */
+  static boolean isPlace(String words) {
+    return placesIn(words).contains(normalise(words));
   }
 
   /** Returns the text with one label after each restricted passage. */
@@ -265,7 +295,7 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
   }
 
   /** Replaces parts of a text. Consecutive sentences count as one passage. */
-  static String replace(String text, List<Span> spans, UnaryOperator<String> replacement) {
+  private static String replace(String text, List<Span> spans, UnaryOperator<String> replacement) {
     BitSet covered = new BitSet();
     spans.forEach(span -> covered.set(span.start(), span.end()));
     for (Span span : spans) {

@@ -3,6 +3,7 @@ package org.candour.engine.protections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.candour.engine.matching.WordIndex;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,15 +21,41 @@ class RestrictedWordsTest {
       delimiter = '|',
       textBlock =
           """
-      “Covert. He sells (class A) drugs. Armed. No bail. We are watching him.” | “#.”
-      Police said that he  SELLS (class A) drugs, in May. | Police said that #, in May.
-      Yes, the uncle’s phone – is watched… | Yes, #…
-      “Informant” (Police) | “#” (Police)
+      “Covert. He sells (class A) drugs. Armed. No bail. We are watching him.” | #
+      Police said that he  SELLS (class A) drugs, in May. | #.
+      Yes, the uncle’s phone – is watched… | #
+      “Informant” (Police) | #
       An informant was armed. | An informant was armed.
       The family moved. | The family moved.
       """)
   void are_withheld_unless_they_are_a_coincidence_or_were_also_given_openly(
       String text, String expected) {
     assertThat(WORDS.withholdFrom(text)).isEqualTo(expected.replace("#", RestrictedWords.MARKER));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          It began. The lodger Mr. Keld will be arrested. It ended. ; It began. @. It ended.
+          It began. Insp. J. Roe told the lodger Mr. A.B. Keld, e.g. Today! It ended. ; It began. @! It ended.
+          He said “Leave.” The lodger Mr. Keld left at 9.30 p.m. on Friday. It ended. ; He said “Leave.” @. It ended.
+          ~## Home~~- It began~- Ask the lodger Mr. Keld~  1. It ended ; ~## Home~~- It began~- @~  1. It ended
+          ~## About the lodger Mr Keld~it ended ; ~## @~it ended
+          | May | Saw the lodger Mr. Keld \\| Roe | Police |~| June | Left | School | ; | May | @ | Police |~| June | Left | School |
+          The lodger Mr.~Keld will be~arrested.~It ended. ; @.~It ended.
+          The lodger Mr Keld will be arrested by the police on~Friday.~~it ended. ; @.~~it ended.
+          She went to 3 Quince Lane, Oakby on Friday. ; She went to @ on Friday.
+          """)
+  void take_their_whole_sentence_with_them_but_an_address_does_not(String text, String expected) {
+    RestrictedWords words =
+        RestrictedWords.union(
+            Stream.of(
+                RestrictedWords.of("The lodger Mr. Keld is known to us.", List.of()),
+                RestrictedWords.ofAddress("3 Quince Lane, Oakby")));
+
+    assertThat(words.withholdFrom(text.replace('~', '\n')))
+        .isEqualTo(expected.replace('~', '\n').replace("@", RestrictedWords.MARKER));
   }
 }

@@ -113,14 +113,13 @@ class RestrictedAnswersTest {
   void is_withheld_where_it_was_quoted_until_the_restriction_is_lifted(TestStore db) {
     sent(db);
     council.grantAccess("auditor");
-    String written = "We heard “" + SECRET + "” (Council). " + OPEN;
+    String written = "We asked. We heard “" + SECRET + "” (Council). " + OPEN;
     done(at.save("manager", "analysis", written, 0));
 
     council.restrict("intelligence");
 
     ReportSection analysis = at.view("manager").section("analysis").orElseThrow();
-    assertThat(analysis.text())
-        .isEqualTo("We heard “" + RestrictedWords.MARKER + ".” (Council). " + OPEN);
+    assertThat(analysis.text()).isEqualTo("We asked. " + RestrictedWords.MARKER + ". " + OPEN);
     assertThat(analysis.gaps())
         .extracting(SectionGap::text)
         .contains("Restricted words or an unsafe address are withheld");
@@ -130,7 +129,10 @@ class RestrictedAnswersTest {
                 List.copyOf(council.seenBy("auditor").history()).toString(),
                 List.copyOf(council.seenBy("manager").withoutRestricted().history()).toString()))
         .allSatisfy(
-            read -> assertThat(read).contains("We heard").doesNotContain("neighbour", "fears"));
+            read ->
+                assertThat(read)
+                    .contains("We asked")
+                    .doesNotContain("We heard", "neighbour", "fears"));
 
     council.restrict();
     assertThat(paper("auditor")).contains(written);
