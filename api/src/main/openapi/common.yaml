@@ -19,6 +19,8 @@ info:
     * An `Idempotency-Key` makes a request safe to retry, in the operations that list that header.
     * Unknown query parameters are ignored and listed in the response header `Candour-Unknown-Parameters`, with
       a suggested spelling: `pge (page?), colour`. Unknown fields in a request body are rejected.
+    * A successful write has the header `Candour-Words-Withheld: true` if some of its words will be withheld from
+      other readers, and the caller may read the restricted answer or hidden address that they repeat.
     * With `Accept-Encoding: gzip`, a case, its journal and the case list are compressed. The ETag is the same.
     * Every request is atomic.
 servers:

@@ -144,7 +144,9 @@ public class CasesResource extends AbstractResource {
             framework -> parse(json, framework, options), options.hasIdempotencyKey(), !minimal);
     Outcome<Receipt> outcome = caseService.submit(user, reference, submission);
     return minimal && outcome instanceof Outcome.Done<Receipt> done
-        ? ReturnPreference.minimalResponse(done.result().tag())
+        ? OutcomeResponses.noting(
+                done, Response.fromResponse(ReturnPreference.minimalResponse(done.result().tag())))
+            .build()
         : RECEIPTS.toResponse(outcome);
   }
 

@@ -20,6 +20,7 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.disclosure.DisclosureGate;
+import org.candour.application.common.disclosure.MaskedEdits;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.referral.ReferralEvents;
@@ -87,7 +88,9 @@ public record CaseCommandHandler(CommandContext context) {
   /** Appends the events if the engine accepts them, and otherwise rolls back. */
   public UpdatedCase append(
       CaseRow row, PartnershipData.StoredJournal journal, List<JournalEvent> events) {
-    Proposal proposal = context.proposal(events).notBefore(journal.entries());
+    MaskedEdits edits = new MaskedEdits(context.request(), row.id());
+    Proposal proposal =
+        context.proposal(events.stream().map(edits::restore).toList()).notBefore(journal.entries());
     Ruling ruling = ruling(row, journal, proposal);
     if (ruling instanceof Ruling.Refused refused && !context.caller().inBusinessUnit()) {
       CaseFile caseFile = context.data().asCaseFile(row.id(), journal);

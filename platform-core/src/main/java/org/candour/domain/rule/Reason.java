@@ -9,13 +9,25 @@ import java.util.Optional;
  * @param remedy what the user can do next
  * @param rule the partnership's rule behind it, if any
  * @param field the input field it concerns, if any
+ * @param allowableIn the reference of the case in which the user can allow the refused words, if
+ *     any
  */
 public record Reason(
     Kind kind,
     String message,
     Optional<String> remedy,
     Optional<Rule> rule,
-    Optional<String> field) {
+    Optional<String> field,
+    Optional<String> allowableIn) {
+
+  public Reason(
+      Kind kind,
+      String message,
+      Optional<String> remedy,
+      Optional<Rule> rule,
+      Optional<String> field) {
+    this(kind, message, remedy, rule, field, Optional.empty());
+  }
 
   /** The kind of reason. Only {@link #RULE} reasons let a report through, flagged as a breach. */
   public enum Kind {
@@ -60,16 +72,16 @@ public record Reason(
 
   /** Returns a copy with this remedy. */
   public Reason withRemedy(String whatToDo) {
-    return new Reason(kind, message, Optional.of(whatToDo), rule, field);
+    return new Reason(kind, message, Optional.of(whatToDo), rule, field, allowableIn);
   }
 
   /** Returns a copy for this input field. */
   public Reason about(String input) {
-    return new Reason(kind, message, remedy, rule, Optional.of(input));
+    return new Reason(kind, message, remedy, rule, Optional.of(input), allowableIn);
   }
 
   /** Returns a copy that cites this rule. */
   public Reason withRule(Rule rule) {
-    return new Reason(kind, message, remedy, Optional.of(rule), field);
+    return new Reason(kind, message, remedy, Optional.of(rule), field, allowableIn);
   }
 }

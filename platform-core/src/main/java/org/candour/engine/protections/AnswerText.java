@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -46,6 +47,11 @@ record AnswerText(AnswerKey answer, String cell, String text) {
               }
             });
     return changed;
+  }
+
+  /** Rewrites a text, or each cell of a table in order. */
+  static Value rewrite(Value value, UnaryOperator<String> change) {
+    return rewrite(RestrictedContent.ELSEWHERE, "", value, found -> change.apply(found.text));
   }
 
   private static Value rewrite(

@@ -133,6 +133,14 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
         sought.sentences.stream().anyMatch(each -> !index.findPhrase(words(each)).isEmpty());
   }
 
+  /** Returns the texts of some answers of an entry. */
+  public static List<String> textsOf(JournalEntry entry, Predicate<String> fields) {
+    return AnswerText.in(entry).stream()
+        .filter(text -> fields.test(text.answer().field()))
+        .map(AnswerText::text)
+        .toList();
+  }
+
   public boolean isEmpty() {
     return sentences.isEmpty() && places.isEmpty();
   }
@@ -262,6 +270,19 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
 
   /** Withholds the sentences around some quotations, and no more than the addresses themselves. */
   static String withhold(String text, List<Span> quotations, List<Span> addresses) {
+    return replace(
+        text, widened(text, quotations, addresses), passage -> Markup.mask(passage, MARKER));
+  }
+
+  /** Returns the characters that {@link #withholdFrom} withholds. */
+  BitSet withheldIn(String text) {
+    BitSet withheld = new BitSet();
+    widened(text, withoutAddresses().in(text), onlyAddresses().in(text))
+        .forEach(span -> withheld.set(span.start(), span.end()));
+    return withheld;
+  }
+
+  private static List<Span> widened(String text, List<Span> quotations, List<Span> addresses) {
     List<Span> withheld = new ArrayList<>(addresses);
     if (!quotations.isEmpty()) {
       SentenceBounds bounds = new SentenceBounds(text);
@@ -270,7 +291,7 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
           .map(bounds::around)
           .forEach(withheld::add);
     }
-    return replace(text, withheld, passage -> Markup.mask(passage, MARKER));
+    return withheld;
   }
 
   /** Whether some words are a house, a street or a postcode, and nothing more. */

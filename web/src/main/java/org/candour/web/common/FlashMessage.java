@@ -224,8 +224,13 @@ public enum FlashMessage {
   REQUEST_REPEATED("You had already sent this form. Nothing was sent twice."),
   SENT_AGAIN("The email will be sent again."),
   TOLD_AGAIN("The update will be sent to the integration again shortly."),
+  WORDS_WITHHELD(
+      "Some of your words repeat a restricted answer or a hidden address, so they will be withheld from other readers."),
   LEFT_AS_IS("No change was made. It has been removed from your tasks."),
   READING_CONFIRMED("The interpretation has been confirmed.");
+
+  /** Ends the code of a message that {@link #WORDS_WITHHELD} follows. */
+  static final String AND_WITHHELD = ".withheld";
 
   /** Ends the code of a message that is shown above the next task. */
   static final String BEFORE_TASK = ".next";
@@ -242,16 +247,17 @@ public enum FlashMessage {
   /** Whether a banner's text says that something did not happen as the user would expect. */
   static boolean isWarning(String text) {
     return Stream.of(
-            NOT_COUNTED,
-            WARNING_TO_ADD,
-            OUTCOME_WITHOUT_EFFECT,
-            NOT_REMINDED,
-            NOT_SENT_AGAIN,
-            NOTHING_TO_CHASE,
-            FORM_UNAVAILABLE,
-            PRIVACY_NOTICE_INCOMPLETE,
-            SHARED_TEXT_TO_CHECK)
-        .anyMatch(message -> text.startsWith(message.text));
+                NOT_COUNTED,
+                WARNING_TO_ADD,
+                OUTCOME_WITHOUT_EFFECT,
+                NOT_REMINDED,
+                NOT_SENT_AGAIN,
+                NOTHING_TO_CHASE,
+                FORM_UNAVAILABLE,
+                PRIVACY_NOTICE_INCOMPLETE,
+                SHARED_TEXT_TO_CHECK)
+            .anyMatch(message -> text.startsWith(message.text))
+        || text.endsWith(WORDS_WITHHELD.text);
   }
 
   public boolean isWarning() {
@@ -276,6 +282,12 @@ public enum FlashMessage {
 
   /** Returns the message for a code from a URL, or empty for an unknown code. */
   public static String textFor(@Nullable String code) {
+    if (code != null && code.endsWith(AND_WITHHELD)) {
+      String first = code.substring(0, code.length() - AND_WITHHELD.length());
+      return first.contains(AND_WITHHELD)
+          ? ""
+          : (textFor(first) + " " + WORDS_WITHHELD.text).strip();
+    }
     if (code != null && code.endsWith(BEFORE_TASK)) {
       String text = plainTextFor(code.substring(0, code.length() - BEFORE_TASK.length()));
       return text.isEmpty() ? "" : text + " Your next task in this case is below.";

@@ -6,9 +6,13 @@ import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Builds controller responses: rendered pages and redirects. */
 public final class PageResponses {
+  private static final Pattern CODE = Pattern.compile("[?&]done=[^&#]+");
+
   private PageResponses() {}
 
   /** Renders a page with status 200. */
@@ -55,6 +59,25 @@ public final class PageResponses {
   /** Redirects to the page of the next task, with a message that also says what that page is. */
   public static Response redirectToTask(String address, FlashMessage message) {
     return redirectWithCode(address, message.code() + FlashMessage.BEFORE_TASK);
+  }
+
+  /** Adds to the answer to a success that some of the saved words will be withheld. */
+  public static Response sayingWordsAreWithheld(Response success) {
+    if (success.getEntity() instanceof PageModel model) {
+      return Response.fromResponse(success)
+          .entity(model.withBanner(FlashMessage.WORDS_WITHHELD.text()))
+          .build();
+    }
+    URI next = success.getLocation();
+    if (next == null) {
+      return success;
+    }
+    Matcher confirmed = CODE.matcher(next.toString());
+    URI saying =
+        confirmed.find()
+            ? URI.create(confirmed.replaceFirst("$0" + FlashMessage.AND_WITHHELD))
+            : redirectTo(next.toString(), FlashMessage.WORDS_WITHHELD).getLocation();
+    return Response.fromResponse(success).location(saying).build();
   }
 
   /** Drops any fragment, which would scroll past the message. */

@@ -12,17 +12,24 @@ import org.candour.domain.rule.Rule;
  * @param rule the rule ID, or empty if no rule applies
  * @param assumed the interpretation used where the document is unclear
  * @param states the rule's text, for a field error whose message does not already include it
+ * @param allowableIn the case in which the user can allow the refused words, or empty
  */
 public record ReasonView(
-    String message, String remedy, String rule, String cites, String assumed, String states) {
+    String message,
+    String remedy,
+    String rule,
+    String cites,
+    String assumed,
+    String states,
+    String allowableIn) {
   /** Creates a view that needs no separate rule text. */
   public ReasonView(String message, String remedy, String rule, String cites, String assumed) {
-    this(message, remedy, rule, cites, assumed, "");
+    this(message, remedy, rule, cites, assumed, "", "");
   }
 
   /** Returns a copy with other advice on what to do. */
   public ReasonView withRemedy(String other) {
-    return new ReasonView(message, other, rule, cites, assumed, states);
+    return new ReasonView(message, other, rule, cites, assumed, states, allowableIn);
   }
 
   public static ReasonView of(Reason reason) {
@@ -36,7 +43,8 @@ public record ReasonView(
             .rule()
             .map(Rule::text)
             .filter(s -> reason.field().isPresent() && !reason.message().contains(s))
-            .orElse(""));
+            .orElse(""),
+        reason.allowableIn().orElse(""));
   }
 
   /** Returns the reason's own remedy or, if it has none, says who may override the rule. */

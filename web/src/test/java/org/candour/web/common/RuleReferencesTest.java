@@ -5,7 +5,9 @@ import static org.candour.web.TestPageRenderer.TEMPLATES;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.application.common.request.PrimaryRole;
+import org.candour.domain.rule.Reason;
 import org.candour.web.CasePageFixture;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
@@ -15,9 +17,13 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The rule behind an error")
 class RuleReferencesTest {
   private static String refusal(PrimaryRole role) {
+    return refusal(
+        role,
+        new ReasonView("Too soon.", "Wait.", "NA-C-24", "Working Together", "Days are whole."));
+  }
+
+  private static String refusal(PrimaryRole role, ReasonView reason) {
     CasePageFixture scene = CasePageFixture.any();
-    ReasonView reason =
-        new ReasonView("Too soon.", "Wait.", "NA-C-24", "Working Together", "Days are whole.");
     return TEMPLATES.render(
         "test/reasons.vm",
         Map.of(
@@ -33,6 +39,22 @@ class RuleReferencesTest {
     assertThat(html.replaceAll("(?s)<details.*?</details>", ""))
         .contains("Too soon.", "Wait.")
         .doesNotContain("NA-C-24", "Assumed");
+  }
+
+  @Test
+  void gives_way_to_a_link_that_keeps_the_form_if_refused_words_can_be_allowed() {
+    Reason reason =
+        new Reason(
+            Reason.Kind.INPUT,
+            "No.",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("AL-1"));
+
+    assertThat(refusal(PrimaryRole.MEMBER, ReasonView.of(reason)))
+        .contains("/cases/AL-1/access#protections\" target=\"_blank\"", "Allow these words");
+    assertThat(refusal(PrimaryRole.MEMBER)).doesNotContain("Allow these words");
   }
 
   @Test

@@ -21,6 +21,15 @@ import org.candour.application.common.command.Outcome;
  */
 public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> tag) {
 
+  /** The response header that tells an author that some saved words will be withheld. */
+  public static final String WORDS_WITHHELD = "Candour-Words-Withheld";
+
+  /** Adds the headers that describe a success. */
+  public static Response.ResponseBuilder noting(
+      Outcome.Done<?> done, Response.ResponseBuilder response) {
+    return done.wordsWithheld() ? response.header(WORDS_WITHHELD, "true") : response;
+  }
+
   /** Returns the current state on success, otherwise a problem response. */
   public Response toResponse(Outcome<T> outcome) {
     return responseBuilder(outcome).build();
@@ -47,7 +56,7 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
 
   private Response.ResponseBuilder responseBuilder(Outcome<T> outcome) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return ok(done.result());
+      return noting(done, ok(done.result()));
     }
     if (outcome instanceof Outcome.Refused<T> refused) {
       return Problems.toResponse(Problems.refused(refused.reasons()));
@@ -62,7 +71,7 @@ public record OutcomeResponses<T>(Function<T, Object> body, Function<T, String> 
   public static <T> Response withoutETag(
       Outcome<T> outcome, Response.Status status, Function<T, Object> body) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return Response.status(status).entity(body.apply(done.result())).build();
+      return noting(done, Response.status(status).entity(body.apply(done.result()))).build();
     }
     if (outcome instanceof Outcome.Refused<T> refused) {
       return Problems.toResponse(Problems.refused(refused.reasons())).build();

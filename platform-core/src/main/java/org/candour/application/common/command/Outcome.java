@@ -7,8 +7,17 @@ import org.candour.domain.rule.Reason;
 
 /** The result of a command. Commands are atomic. */
 public sealed interface Outcome<T> {
-  /** The command succeeded. */
-  record Done<T>(T result) implements Outcome<T> {}
+  /**
+   * The command succeeded.
+   *
+   * @param wordsWithheld whether its author is to be told that some words that it saved will be
+   *     withheld from other readers
+   */
+  record Done<T>(T result, boolean wordsWithheld) implements Outcome<T> {
+    public Done(T result) {
+      this(result, false);
+    }
+  }
 
   /** The command was refused, with every reason. The refusal itself is recorded. */
   record Refused<T>(List<Reason> reasons) implements Outcome<T> {
@@ -29,7 +38,7 @@ public sealed interface Outcome<T> {
   /** Returns the same outcome, with any result or current state converted. */
   default <R> Outcome<R> map(Function<T, R> convert) {
     if (this instanceof Done<T> done) {
-      return new Done<>(convert.apply(done.result()));
+      return new Done<>(convert.apply(done.result()), done.wordsWithheld());
     }
     if (this instanceof Changed<T> changed) {
       return new Changed<>(convert.apply(changed.current()));
@@ -46,7 +55,7 @@ public sealed interface Outcome<T> {
   default <R> Outcome<R> mapIfFound(Function<T, Optional<R>> find, String target) {
     Outcome<Optional<R>> found = map(find);
     boolean missing =
-        found.equals(new Done<>(Optional.<R>empty()))
+        (found instanceof Done<Optional<R>> done && done.result().isEmpty())
             || found.equals(new Changed<>(Optional.<R>empty()));
     return missing ? new NotFound<>(target) : found.map(Optional::orElseThrow);
   }

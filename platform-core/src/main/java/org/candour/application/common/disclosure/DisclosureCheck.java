@@ -205,7 +205,9 @@ public final class DisclosureCheck {
           }
           VisibleCase visible =
               AccessEngine.visibleTo(loaded.caseFile(), loaded.assessment(), person);
-          CaseIdentifiers known = request.data().cases().identifiersIn(row, visible.journal());
+          // A copy, because a part of a journal has the restricted words of the whole.
+          CaseIdentifiers known =
+              request.data().cases().identifiersIn(row, List.copyOf(visible.journal()));
           for (Facts subject : visible.assessment().facts().bySubject().values()) {
             known = known.with(subject);
           }

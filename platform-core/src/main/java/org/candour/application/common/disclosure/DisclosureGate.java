@@ -13,6 +13,7 @@ import org.candour.application.common.identifiers.Hit;
 import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.SavedTexts;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
@@ -20,6 +21,7 @@ import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
@@ -32,7 +34,6 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.access.EventTraits;
 import org.candour.engine.access.Reach;
-import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
 
@@ -62,6 +63,7 @@ public record DisclosureGate(CommandContext context) {
     DisclosureCheck check = new DisclosureCheck(context.request());
     Map<SharedPassage, List<Hit>> shown = new LinkedHashMap<>();
     for (JournalEntry entry : added) {
+      noteSaved(texts, entry);
       for (SharedPassage passage : passages(texts, entry)) {
         boolean announced = EventTraits.of(entry.event()).reach() == Reach.ANNOUNCED;
         DisclosureCheck.Matches matches =
@@ -69,10 +71,8 @@ public record DisclosureGate(CommandContext context) {
                 .search(passage.text(), passage.scope());
         if (!announced && matches.restricted()) {
           throw RollbackException.refused(
-              Reason.input(
-                      passage.field(),
-                      "This quotes an answer that an agency has restricted, or gives an unsafe address.")
-                  .withRemedy(RestrictedWords.REMEDY));
+              new RestrictedTextRefusal(context.request())
+                  .of(Reason.Kind.INPUT, passage.field(), "This", passage.text(), passage.scope()));
         }
         matches.closed().keySet().forEach(caseId -> refer(entry, caseId));
         List<Hit> hits = texts.unconfirmed(passage, matches.shown());
@@ -92,6 +92,19 @@ public record DisclosureGate(CommandContext context) {
     return Stream.concat(
             added.stream(), Stream.of(confirmation(added.get(added.size() - 1), shown, reason)))
         .toList();
+  }
+
+  /** The minutes of a case's item are stored under the item's id. */
+  private void noteSaved(SharedTexts texts, JournalEntry entry) {
+    SavedTexts saved = context.data().savedTexts();
+    if (entry.subject().kind() == JournalSubject.Kind.CASE) {
+      saved.add(entry.subject().id(), entry, field -> true);
+    } else {
+      texts
+          .events(AgendaEvent.ItemListed.class)
+          .filter(item -> entry.event().answers().containsKey(item.item()))
+          .forEach(item -> saved.add(item.caseId(), entry, item.item()::equals));
+    }
   }
 
   private List<SharedPassage> passages(SharedTexts texts, JournalEntry entry) {
@@ -152,23 +165,23 @@ public record DisclosureGate(CommandContext context) {
     Set<Reason> reasons = new LinkedHashSet<>();
     shown.forEach(
         (passage, hits) -> {
-          List<String> words =
-              hits.stream().map(hit -> "“" + hit.in(passage.text()) + "”").distinct().toList();
-          String more =
-              words.size() > MAX_QUOTED
-                  ? " There are " + (words.size() - MAX_QUOTED) + " more."
-                  : "";
           String risk =
               hits.stream().anyMatch(hit -> hit.kind() == IdentifierKind.RESTRICTED)
                   ? "This may identify a person, or quote an answer that an agency has restricted: "
                   : "This may identify a person to people who cannot read their case: ";
           reasons.add(
-              Reason.input(
-                      passage.field(),
-                      risk + Sentence.and(words.stream().limit(MAX_QUOTED).toList()) + "." + more)
+              Reason.input(passage.field(), risk + listed(hits, passage.text()))
                   .withRemedy(REMEDY));
         });
     return RollbackException.refused(List.copyOf(reasons));
+  }
+
+  /** Lists the words of some matches, to end a message. */
+  static String listed(List<Hit> hits, String text) {
+    List<String> words = hits.stream().map(hit -> "“" + hit.in(text) + "”").distinct().toList();
+    String more =
+        words.size() > MAX_QUOTED ? " There are " + (words.size() - MAX_QUOTED) + " more." : "";
+    return Sentence.and(words.stream().limit(MAX_QUOTED).toList()) + "." + more;
   }
 
   /** Returns the entry that confirms matches, to follow the given one. */

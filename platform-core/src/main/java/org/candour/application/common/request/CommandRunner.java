@@ -313,7 +313,7 @@ public final class CommandRunner {
                     hash(command, options, subject),
                     written.key(),
                     request.now()));
-    return new Outcome.Done<>(written.result());
+    return new Outcome.Done<>(written.result(), data.savedTexts().anyWithheld(request));
   }
 
   private <T> Written<T> execute(

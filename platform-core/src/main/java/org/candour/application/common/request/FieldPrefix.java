@@ -24,11 +24,6 @@ public final class FieldPrefix {
   }
 
   private static Reason prefixed(String prefix, Reason reason) {
-    return new Reason(
-        reason.kind(),
-        reason.message(),
-        reason.remedy(),
-        reason.rule(),
-        reason.field().map(field -> prefix + field));
+    return reason.field().map(field -> reason.about(prefix + field)).orElse(reason);
   }
 }

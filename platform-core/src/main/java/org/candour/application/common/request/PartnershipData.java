@@ -67,6 +67,7 @@ public final class PartnershipData {
   private final Map<List<Object>, AccessProfile> profiles = new HashMap<>();
   private final Map<LocalDate, Map<PersonId, Set<PersonId>>> coverByDay = new HashMap<>();
   private final CaseLoader cases;
+  private final SavedTexts savedTexts = new SavedTexts();
   private final Function<StoredCalendar, WorkingCalendar> versions;
   private final Set<PersonId> reached;
   private final Map<PersonId, PersonRow> contactDetails;
@@ -112,6 +113,11 @@ public final class PartnershipData {
   PartnershipData reloaded(Instant now) {
     return new PartnershipData(
         partnershipId, tx, referenceDataCache, referenceDataCache.uncached(partnershipId, tx, now));
+  }
+
+  /** Returns the texts that this transaction has saved. */
+  public SavedTexts savedTexts() {
+    return savedTexts;
   }
 
   public CaseLoader cases() {

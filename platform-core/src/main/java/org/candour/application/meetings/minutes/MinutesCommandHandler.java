@@ -4,9 +4,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.disclosure.MaskedEdits;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.StoredEntry;
@@ -77,12 +79,25 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
     RollbackException.refuseIfAny(
         Field.ofPersonal("text", "Notes", FieldKind.NARRATIVE)
             .validate(new Value.Text(writeMinutes.text())));
-    refuseIfCaseErased(part.id());
+    Optional<String> caseId = caseOf(part.id());
+    caseId.ifPresent(this::refuseIfErased);
     if (!part.versionTag().equals(writeMinutes.seen())) {
       throw new RollbackException(new Outcome.Changed<>(view));
     }
-    int number =
-        Optional.ofNullable(views().texts().get(part.id())).map(MinutesTextRow::number).orElse(0);
+    Optional<MinutesTextRow> draft = Optional.ofNullable(views().texts().get(part.id()));
+    int number = draft.map(MinutesTextRow::number).orElse(0);
+    String stored =
+        draft
+            .map(earlier -> earlier.content().utf8())
+            .orElseGet(
+                () ->
+                    MinutesViewBuilder.lastSentTexts(views().status()).getOrDefault(part.id(), ""));
+    String typed = writeMinutes.text().strip();
+    String text =
+        caseId
+            .map(id -> new MaskedEdits(context.request(), id).restore(typed, stored))
+            .orElse(typed);
+    caseId.ifPresent(id -> context.data().savedTexts().addDraft(id, typed));
     MinutesTextRow row =
         new MinutesTextRow(
             body,
@@ -91,24 +106,28 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
             number + 1,
             context.person(),
             context.now(),
-            ByteString.utf8(writeMinutes.text().strip()));
+            ByteString.utf8(text));
     if (!context.repository(DraftMinutesRepository.class).put(context.partnership(), row)) {
       throw new WriteConflictException(
           "this part of the minutes", new IllegalStateException("written before"));
     }
   }
 
+  private Optional<String> caseOf(String part) {
+    return context.data().journal(JournalSubject.ofBody(body), subject()).entries().stream()
+        .flatMap(
+            entry ->
+                entry.event() instanceof AgendaEvent.ItemListed item && item.item().equals(part)
+                    ? Stream.of(item.caseId())
+                    : Stream.empty())
+        .findFirst();
+  }
+
   /** Retention has finished with an erased case, so it would never reach a new note about it. */
-  private void refuseIfCaseErased(String part) {
-    for (JournalEntry entry :
-        context.data().journal(JournalSubject.ofBody(body), subject()).entries()) {
-      if (entry.event() instanceof AgendaEvent.ItemListed item
-          && item.item().equals(part)
-          && RetentionStatus.ended(context.load(item.caseId()).journal().entries()).isPresent()) {
-        throw RollbackException.refused(
-            Reason.integrity(
-                "part", "This case has been erased, so you cannot add notes about it."));
-      }
+  private void refuseIfErased(String caseId) {
+    if (RetentionStatus.ended(context.load(caseId).journal().entries()).isPresent()) {
+      throw RollbackException.refused(
+          Reason.integrity("part", "This case has been erased, so you cannot add notes about it."));
     }
   }
 

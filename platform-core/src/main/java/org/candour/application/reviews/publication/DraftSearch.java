@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.disclosure.DisclosureCheck;
+import org.candour.application.common.disclosure.RestrictedTextRefusal;
 import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.request.CaseLoader;
@@ -16,7 +17,6 @@ import org.candour.document.read.inspect.TextLocation;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 
@@ -69,12 +69,8 @@ record DraftSearch(
       String text = source.blocks().stream().map(TextBlock::text).collect(Collectors.joining("\n"));
       if (check.search(text, scope).restricted()) {
         throw RollbackException.refused(
-            Reason.integrity(
-                    "draft",
-                    "“"
-                        + source.name()
-                        + "” quotes an answer that an agency has restricted, or gives an unsafe address.")
-                .withRemedy(RestrictedWords.REMEDY));
+            new RestrictedTextRefusal(request)
+                .of(Reason.Kind.INTEGRITY, "draft", "“" + source.name() + "”", text, scope));
       }
     }
   }

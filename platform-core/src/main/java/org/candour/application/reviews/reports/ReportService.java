@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -28,6 +29,38 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
   /** Returns a report and logs the access. Empty if there is none that the user may read. */
   public Optional<ReportView> view(TenantUser user, String reference, String review) {
     return read(user, reference, review, (request, report) -> report);
+  }
+
+  /**
+   * Returns a report as {@link #view} does. If the user is about to edit it, its saved text has the
+   * restricted words that they may read.
+   */
+  public Optional<ReportView> viewToEdit(
+      TenantUser user, String reference, String review, Predicate<ReportView> opensEditor) {
+    return read(
+        user,
+        reference,
+        review,
+        (request, report) -> opensEditor.test(report) ? editable(request, report) : report);
+  }
+
+  private static ReportView editable(RequestContext request, ReportView report) {
+    return report.canEdit() && report.withholdsWords()
+        ? request
+            .open(report.caseView().reference())
+            .flatMap(
+                opened -> new ReportViewBuilder(request, opened, true).of(report.review().review()))
+            .orElse(report)
+        : report;
+  }
+
+  /** Returns no events for a save that changes nothing, whichever way its text was shown. */
+  private static List<JournalEvent> eventsFor(
+      RequestContext request, ReportView before, ReportCommand command) {
+    List<JournalEvent> events = new ReportEventMapper(before).eventsFor(command);
+    return command instanceof ReportCommand.SaveReportSection && !events.isEmpty()
+        ? new ReportEventMapper(editable(request, before)).eventsFor(command)
+        : events;
   }
 
   /** Returns a report for printing, marked as a draft unless it is signed off. */
@@ -88,7 +121,7 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
         options,
         (context, opened) -> {
           ReportView before = require(context.request(), opened, command.review());
-          List<JournalEvent> events = new ReportEventMapper(before).eventsFor(command);
+          List<JournalEvent> events = eventsFor(context.request(), before, command);
           ReportView after =
               require(
                   context.request(),

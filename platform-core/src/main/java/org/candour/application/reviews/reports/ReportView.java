@@ -243,4 +243,16 @@ public record ReportView(
         .filter(reason -> returned().isPresent())
         .map(Value::displayText);
   }
+
+  boolean withholdsWords() {
+    return sections.stream()
+        .flatMap(
+            section ->
+                Stream.of(
+                        Stream.of(section.content().source()),
+                        section.questions().stream().map(ReportQuestion::answer),
+                        section.recommendations().stream())
+                    .flatMap(texts -> texts))
+        .anyMatch(text -> text.contains(RestrictedWords.MARKER));
+  }
 }

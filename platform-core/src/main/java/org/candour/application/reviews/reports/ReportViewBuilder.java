@@ -19,6 +19,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.access.ReportSigners;
 import org.candour.engine.assessment.Assessment;
@@ -34,8 +35,15 @@ import org.candour.engine.reports.SendingRule;
  * Builds a {@link ReportView}. A submitted report is rebuilt from the entries before its
  * submission, so later entries do not change what the chair signed, but an erasure or a restriction
  * reaches it.
+ *
+ * @param editing whether saved text keeps the restricted words that the caller may read. Otherwise
+ *     they are withheld from everyone.
  */
-record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
+record ReportViewBuilder(
+    RequestContext request, RequestContext.OpenedCase opened, boolean editing) {
+  ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
+    this(request, opened, false);
+  }
 
   /** Empty if the review has no report, or the caller may not read it. */
   Optional<ReportView> of(String reviewId) {
@@ -165,6 +173,12 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
         LondonTime.dayOf(
             status.fixedVersion().map(entry -> entry.metadata().recorded()).orElse(request.now()));
     RestrictedWords restricted = RestrictedContent.in(opened.journal().entries()).words();
+    RestrictedWords hidden =
+        editing
+            ? AccessEngine.visibility(opened.caseFile(), opened.assessment(), request.person())
+                .restricted()
+                .words()
+            : restricted;
     List<ReportSection> sections = new ArrayList<>();
     for (ReportTemplate.Section section : template.sections()) {
       Optional<Value> saved = status.savedText(section.id());
@@ -176,15 +190,14 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
           edit.map(
                   entry ->
                       ReportText.stored(
-                          restricted.withholdFrom(text(saved.orElseThrow())),
-                          entry.event().answers()))
+                          hidden.withholdFrom(text(saved.orElseThrow())), entry.event().answers()))
               .orElse(concise && status.answersReplaceCopies(section.id()) ? besideAnswers : draft);
       List<String> recommendations =
           content.recommendations(section).stream()
               .map(ReportViewBuilder::text)
-              .map(restricted::withholdFrom)
+              .map(hidden::withholdFrom)
               .toList();
-      List<ReportQuestion> questions = questions(section, content, texts, restricted);
+      List<ReportQuestion> questions = questions(section, content, texts, restricted, hidden);
       sections.add(
           new ReportSection(
               section,
@@ -198,7 +211,13 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
               status.revision(section.id()),
               edit.map(entry -> ReportView.Act.of(entry, record.view())),
               content.isWritten(section),
-              gaps.of(section, text.asPlain(), questions, recommendations),
+              editing
+                  ? gaps.of(
+                      section,
+                      restricted.withholdFrom(text.asPlain()),
+                      questions(section, content, texts, restricted, restricted),
+                      recommendations.stream().map(restricted::withholdFrom).toList())
+                  : gaps.of(section, text.asPlain(), questions, recommendations),
               questions,
               printed(questions, concise, text),
               recommendations));
@@ -217,7 +236,8 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
       ReportTemplate.Section section,
       ReportContent content,
       SectionTextDrafter texts,
-      RestrictedWords restricted) {
+      RestrictedWords restricted,
+      RestrictedWords hidden) {
     List<ReportQuestion> questions = new ArrayList<>();
     int from = 0;
     for (PathwayQuestion question : content.questions(section)) {
@@ -233,7 +253,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
               content
                   .answer(question)
                   .map(ReportViewBuilder::text)
-                  .map(restricted::withholdFrom)
+                  .map(hidden::withholdFrom)
                   .orElse(""),
               listed,
               sources,

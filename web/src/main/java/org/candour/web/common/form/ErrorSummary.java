@@ -62,7 +62,8 @@ public record ErrorSummary(List<Group> groups) {
             first.rule(),
             first.cites(),
             first.assumed(),
-            errors.size() > 1 ? "" : first.states()),
+            errors.size() > 1 ? "" : first.states(),
+            first.allowableIn()),
         errors.stream()
             .map(w -> new Line(w.control(), w.message(errors), shared ? "" : w.reason().remedy()))
             .toList());

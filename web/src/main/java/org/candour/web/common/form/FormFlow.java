@@ -319,7 +319,8 @@ public final class FormFlow {
 
   private <T> Response respond(FormData data, Outcome<T> outcome, Function<T, Response> onSuccess) {
     if (outcome instanceof Outcome.Done<T> done) {
-      return onSuccess.apply(done.result());
+      Response success = onSuccess.apply(done.result());
+      return done.wordsWithheld() ? PageResponses.sayingWordsAreWithheld(success) : success;
     }
     List<FieldError> errors = place(FailureReasons.of(outcome));
     FormFlow current = afterFailure.get().editing(stored);

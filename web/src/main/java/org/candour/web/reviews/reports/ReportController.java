@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.reviews.reports.ReportSection;
@@ -56,12 +57,14 @@ public class ReportController extends AbstractTaskController {
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
   @GET
   public Response report(@QueryParam("preview") @Nullable String preview) {
-    Optional<ReportView> found = find();
+    Predicate<ReportView> opensEditor =
+        report -> preview == null && ReportPage.stage(report) == ReportPage.Stage.EDIT;
+    Optional<ReportView> found = reportService.viewToEdit(user(), reference, review, opensEditor);
     if (found.isEmpty()) {
       return declareFirst();
     }
     ReportView report = found.get();
-    if (preview == null && ReportPage.stage(report) == ReportPage.Stage.EDIT) {
+    if (opensEditor.test(report)) {
       return editor(
               SectionEditor.firstLeft(
                   SectionEditor.marked(
@@ -191,7 +194,8 @@ public class ReportController extends AbstractTaskController {
   @GET
   @Path("sections/{section}")
   public Response edit(@PathParam("section") String id) {
-    Optional<ReportView> found = find();
+    Optional<ReportView> found =
+        reportService.viewToEdit(user(), reference, review, report -> true);
     if (found.isEmpty()) {
       return declareFirst();
     }
@@ -265,12 +269,8 @@ public class ReportController extends AbstractTaskController {
     return ReviewUrls.report(CaseHeader.url(report.caseView()), review);
   }
 
-  private Optional<ReportView> find() {
-    return reportService.view(user(), reference, review);
-  }
-
   private ReportView open() {
-    return found(find());
+    return found(reportService.view(user(), reference, review));
   }
 
   private static FormFlow whole(ReportView report) {

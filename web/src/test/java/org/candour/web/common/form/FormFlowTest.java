@@ -64,6 +64,18 @@ class FormFlowTest {
   }
 
   @Test
+  void adds_to_its_confirmation_that_saved_words_will_be_withheld() {
+    assertThat(banner(new Outcome.Done<>("", true)))
+        .isEqualTo(FlashMessage.REFERRED.text() + " " + FlashMessage.WORDS_WITHHELD.text());
+    assertThat(banner(new Outcome.Done<>(""))).isEqualTo(FlashMessage.REFERRED.text());
+  }
+
+  private String banner(Outcome<String> outcome) {
+    Response response = flow().submit(VALID, options -> outcome, "/next", FlashMessage.REFERRED);
+    return FlashMessage.textFor(response.getLocation().getQuery().replace("done=", ""));
+  }
+
+  @Test
   void places_a_refusal_at_its_control_if_the_form_has_one() {
     List<Reason> reasons =
         Stream.of("name", "until", "other").map(field -> Reason.input(field, "No.")).toList();

@@ -1,0 +1,54 @@
+package org.candour.application.common.disclosure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.identifiers.Hit;
+import org.candour.application.common.identifiers.IndexedText;
+import org.candour.application.common.request.ReadableProtections;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.protections.RestrictedWords;
+
+/**
+ * Words the refusal of a text that quotes a restricted answer or gives a hidden address. It names
+ * only words whose source the author may read, and gives no cause if there are none.
+ */
+public record RestrictedTextRefusal(RequestContext request) {
+  /**
+   * Returns the reason for refusing a text.
+   *
+   * @param subject what the message calls the text, such as "This"
+   */
+  public Reason of(Reason.Kind kind, String field, String subject, String text, SearchScope scope) {
+    IndexedText indexed = new IndexedText(text);
+    ReadableProtections readable = new ReadableProtections(request, request.person());
+    List<Hit> hits = new ArrayList<>();
+    Optional<String> allowableIn = Optional.empty();
+    for (CaseRow row : scope.own().keySet()) {
+      RestrictedWords words = readable.in(row.id());
+      List<Hit> sentences = indexed.quotationsOf(words.withoutAddresses());
+      hits.addAll(sentences);
+      hits.addAll(indexed.quotationsOf(words.onlyAddresses().distinctive()));
+      if (!sentences.isEmpty() && request.caller().inBusinessUnit()) {
+        allowableIn = Optional.of(row.reference());
+      }
+    }
+    boolean named = !hits.isEmpty();
+    String problem =
+        named
+            ? " quotes an answer that an agency has restricted, or gives an unsafe address: "
+                + DisclosureGate.listed(Hit.withoutOverlaps(hits), text)
+            : " cannot be shared as it is written.";
+    String remedy =
+        named ? RestrictedWords.REMEDY : "Reword it, or ask the business unit for help.";
+    return new Reason(
+        kind,
+        subject + problem,
+        Optional.of(remedy),
+        Optional.empty(),
+        Optional.of(field),
+        allowableIn);
+  }
+}
