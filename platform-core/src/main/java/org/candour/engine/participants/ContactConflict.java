@@ -8,10 +8,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.Authority;
 
-/**
- * An outstanding return whose contact has declared a conflict of interest and has not been
- * replaced.
- */
+/** An outstanding return whose contact has a conflict of interest and has not been replaced. */
 public record ContactConflict(AgencyReturn of, PersonId person) {
 
   /** Returns the returns in a case for which the business unit has to name another contact. */

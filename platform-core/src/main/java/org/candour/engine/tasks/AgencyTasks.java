@@ -108,7 +108,7 @@ record AgencyTasks(
         .orElse(TaskOwner.BUSINESS_UNIT);
   }
 
-  /** A contact who has declared a conflict of interest can no longer open the case. */
+  /** A contact who has a conflict of interest can no longer open the case. */
   private Optional<Task> replaceConflictedContact(List<Task> answers) {
     return ContactConflict.in(caseFile, assessment).stream()
         .filter(

@@ -11,8 +11,8 @@ import org.candour.domain.body.Organisation;
  * @param people those with access to the case, starting with its contact for the case
  * @param invitees those who will have access once they accept their invitation
  * @param organisation its directory entry, if it is a named organisation
- * @param conflicted the names of its contacts who have declared a conflict of interest and have not
- *     been replaced
+ * @param conflicted the names of its contacts who have a conflict of interest and have not been
+ *     replaced
  */
 public record Respondents(
     List<OrganisationContact> people,

@@ -243,7 +243,7 @@ public final class ReturnNotifier {
                   MailItem.of(
                       MailKind.YOURS,
                       "Action needed: Name another contact for a return (" + reference + ")",
-                      "An agency’s contact has declared a conflict of interest in case "
+                      "An agency’s contact has a conflict of interest in case "
                           + reference
                           + ", and can no longer send its return.",
                       MailItem.Link.to("Name another contact", "cases", reference, "returns")));

@@ -142,7 +142,7 @@ public record ReturnsPageBuilder(
                                     name(owed)
                                         + " needs another contact: "
                                         + person
-                                        + " has declared a conflict of interest",
+                                        + " has a conflict of interest",
                                     ReturnUrls.of(view, owed) + "/change?do=contact")))
             .toList(),
         received.stream()
@@ -308,9 +308,7 @@ public record ReturnsPageBuilder(
     if (all.size() > shown.size()) {
       shown.add("and " + (all.size() - shown.size()) + " more");
     }
-    people
-        .conflicted()
-        .forEach(person -> shown.add(person + " has declared a conflict of interest"));
+    people.conflicted().forEach(person -> shown.add(person + " has a conflict of interest"));
     if (shown.isEmpty()) {
       shown.add("No contact");
     }
