@@ -12,12 +12,14 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
@@ -30,11 +32,14 @@ import org.candour.application.reporting.late.LateItem.Standing;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
 import org.candour.application.reporting.late.LateTask;
+import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
@@ -50,6 +55,8 @@ import org.junit.jupiter.api.Test;
 class LateListTest {
   private static final TenantUser UNIT = user("mk-together", "grace-adeyemi");
   private static final TenantUser MEMBER = user("mk-together", "dev-sandhu");
+  private static final TenantUser CONFLICTED = user("mk-together", "helen-marsh");
+  private static final ReportKey HIGHLIGHTS = new ReportKey("review-highlight-report", "2026-04");
   private static final LocalDate TODAY = ReportingFixture.TODAY;
   private static final String FULL_REVIEW = "MK-2026-0003";
 
@@ -236,8 +243,32 @@ class LateListTest {
     assertThat(highlightReport())
         .contains(FULL_REVIEW, "for an inquest")
         .doesNotContain("adjourned");
-    fixture.declareConflict(UNIT, FULL_REVIEW, new PersonId("helen-marsh"));
-    assertThat(highlightReport()).contains("may be incomplete").doesNotContain(FULL_REVIEW);
+    fixture.declareConflict(UNIT, FULL_REVIEW, CONFLICTED.person());
+    assertThat(highlightReport()).contains(FULL_REVIEW, "for an inquest", "downloads leave it out");
+    assertThat(highlightReport(CONFLICTED))
+        .contains("may be incomplete")
+        .doesNotContain(FULL_REVIEW, "inquest");
+    assertThat(fixture.casework.periodReports().paper(UNIT, HIGHLIGHTS).orElseThrow().toString())
+        .contains("may be incomplete")
+        .doesNotContain(FULL_REVIEW, "for an inquest");
+
+ String report =
+        fixture.demo.openMatter(
+            UNIT,
+            HIGHLIGHTS.type(),
+            Map.of(PeriodReportTemplate.PERIOD_DATE, new Value.Moment(new OnDate(TODAY))));
+    assertThat(
+            fixture.casework.periodReports().send(UNIT, HIGHLIGHTS, fixture.demo.attachments, NOW))
+        .isInstanceOf(Outcome.Done.class);
+    assertThat(highlightReport())
+        .contains("Left out of the copy that was sent", FULL_REVIEW, "for an inquest");
+    assertThat(
+            List.of(highlightReport(CONFLICTED), fixture.view(UNIT, report).history().toString()))
+        .allSatisfy(
+            copy ->
+                assertThat(copy)
+                    .contains("may be incomplete")
+                    .doesNotContain(FULL_REVIEW, "inquest", "Left out"));
 
     fixture.declareConflict(UNIT, FULL_REVIEW, MEMBER.person());
     assertThat(list(MEMBER).toString()).doesNotContain(FULL_REVIEW);
@@ -321,7 +352,11 @@ class LateListTest {
   }
 
   private String highlightReport() {
-    return fixture.periodReport(UNIT, "review-highlight-report", "2026-04").toString();
+    return highlightReport(UNIT);
+  }
+
+  private String highlightReport(TenantUser reader) {
+    return fixture.periodReport(reader, HIGHLIGHTS.type(), HIGHLIGHTS.period()).toString();
   }
 
   private void advance(long days) {

@@ -11,6 +11,7 @@ import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.late.ActionOwnership;
 import org.candour.application.reporting.late.Boards;
+import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
@@ -65,9 +66,13 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
         copy, circulated ? query.forPaper(Optional.empty()) : query.forReader(), figures, period);
   }
 
-  /** Returns a highlight report, which has only one group's work if that is given. */
+  /**
+   * Returns a highlight report, which has only one group's work if that is given.
+   *
+   * @param circulated whether it leaves the screen, so that any of its readers may get this copy
+   */
   public List<PaperBlock> forReport(
-      ReviewType report, ReportPeriod period, Optional<String> group) {
+      ReviewType report, ReportPeriod period, Optional<String> group, boolean circulated) {
     PaperFigures all = figures(period);
     List<PaperBlock> figures =
         group
@@ -91,14 +96,53 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                         .flatMap(Optional::stream)
                         .toList())
             .orElseGet(all::blocks);
-    ReportAudience audience = ReportAudience.of(request, report);
+    ReportAudience audience =
+        circulated ? ReportAudience.of(request, report) : ReportAudience.ofCaller(request, report);
+    Copy copy =
+        circulated
+            ? new Copy(group, true, "one of this report’s readers", !audience.closed().isEmpty())
+            : new Copy(group, true, "you", !new ReviewSummaryQuery(request).conflicts().isEmpty());
     ReviewSummaries shared = audience.narrow(summaries);
     return new PaperDrafter(request, shared, blind)
         .whole(
-            new Copy(group, true, "one of this report’s readers", !audience.closed().isEmpty()),
+            copy,
             audience.narrow(new LateListQuery(request).forPaper(group), shared),
             figures,
             period);
+  }
+
+  /**
+   * Returns the late work that the caller may know of, but that a circulated highlight report
+   * leaves out because its case is closed to another reader.
+   */
+  public List<LateItem> notCirculated(ReviewType report, Optional<String> group) {
+    ReportAudience everyone = ReportAudience.of(request, report);
+    if (everyone.closed().isEmpty()) {
+      return List.of();
+    }
+    LateList late = new LateListQuery(request).forPaper(group);
+    List<LateItem> circulated = everyone.narrow(late, everyone.narrow(summaries)).items();
+    ReportAudience caller = ReportAudience.ofCaller(request, report);
+    return caller.narrow(late, caller.narrow(summaries)).items().stream()
+        .filter(item -> !circulated.contains(item))
+        .toList();
+  }
+
+  /** Lists and counts that work as it stands today, to be read beside the copy that was sent. */
+  public List<PaperBlock> besideSentCopy(List<LateItem> items) {
+    LateList late = new LateList(summaries.day(), Optional.empty(), items);
+    LateCounts counts = late.counts();
+    String heading =
+        ("Left out of the copy that was sent, as at today. "
+                + counts.headline()
+                + ". "
+                + counts.remainder())
+            .strip();
+    return new LateBlocks(late, this::sources)
+        .all().stream()
+            .filter(block -> block.kind() != PaperBlock.Kind.VERDICT)
+            .map(block -> new PaperBlock(block.kind(), heading, block.lines(), block.note()))
+            .toList();
   }
 
   /** Returns the figures alone. */

@@ -50,6 +50,11 @@ record ReportAudience(RequestContext request, ReviewType report, Set<String> clo
             .collect(Collectors.toSet()));
   }
 
+  /** Returns the caller as the only reader, whose own access already leaves out any conflict. */
+  static ReportAudience ofCaller(RequestContext request, ReviewType report) {
+    return new ReportAudience(request, report, Set.of());
+  }
+
   /** Returns the sender's records, with the access that every reader has. */
   ReviewSummaries narrow(ReviewSummaries own) {
     Map<String, CaseListings.Listed> running =

@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.reporting.board.PaperBlock;
 import org.candour.application.reporting.board.PaperDrafter;
 import org.candour.application.reporting.board.PaperLayout;
 import org.candour.application.reporting.late.Boards;
+import org.candour.application.reporting.late.LateItem;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.ReportPeriod;
@@ -21,14 +24,59 @@ public final class BoardPaperTables {
 
   static List<ReportTable> draft(
       DraftContext draft, PeriodReportTemplate.Section section, ReviewType type) {
+    PaperDrafter drafter = new PaperDrafter(draft.request, draft.today, draft.blind);
+    if (draft.isOnScreen()) {
+      drafter.notCirculated(type, sender(type)).stream()
+          .map(LateItem::reference)
+          .forEach(
+              reference ->
+                  draft.gap(
+                      section,
+                      reference
+                          + " is closed to one of this report’s readers, so downloads leave it out."
+                          + " The other readers see it on this page."));
+    }
+    return tables(
+        draft,
+        section,
+        drafter.forReport(type, draft.period, sender(type), !draft.isOnScreen()),
+        0);
+  }
+
+  /**
+   * Returns the caller's tables of the late work that another reader's conflict of interest kept
+   * out of a sent report. They are never frozen, because that reader gets the frozen copy too.
+   */
+  static List<ReportTable> besideSentCopy(
+      DraftContext draft,
+      PeriodReportTemplate.Section section,
+      ReviewType type,
+      List<ReportTable> sent) {
+    Set<String> cells =
+        sent.stream()
+            .flatMap(table -> table.rows().stream())
+            .flatMap(List::stream)
+            .collect(Collectors.toSet());
+    PaperDrafter drafter = new PaperDrafter(draft.request, draft.today, draft.blind);
+    List<LateItem> missing =
+        drafter.notCirculated(type, sender(type)).stream()
+            .filter(item -> !cells.contains(item.reference()))
+            .toList();
+    return tables(draft, section, drafter.besideSentCopy(missing), sent.size());
+  }
+
+  private static List<ReportTable> tables(
+      DraftContext draft,
+      PeriodReportTemplate.Section section,
+      List<PaperBlock> blocks,
+      int numberedAfter) {
     List<ReportTable> tables = new ArrayList<>();
     Map<PaperBlock.Kind, Integer> numbers = new EnumMap<>(PaperBlock.Kind.class);
-    for (PaperBlock block :
-        new PaperDrafter(draft.request, draft.today, draft.blind)
-            .forReport(type, draft.period, sender(type))) {
+    for (PaperBlock block : blocks) {
       tables.add(
           new ReportTable(
-              idPrefix(section.id(), block.kind()) + numbers.merge(block.kind(), 1, Integer::sum),
+              idPrefix(section.id(), block.kind())
+                  + (numberedAfter + numbers.merge(block.kind(), 1, Integer::sum)),
               section.id(),
               block.kind().isFigure() ? ReportTable.Kind.FIGURES : ReportTable.Kind.LIST,
               block.kind() == PaperBlock.Kind.METHOD ? methodTitle(draft.period) : block.heading(),

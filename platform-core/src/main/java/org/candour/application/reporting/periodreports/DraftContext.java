@@ -54,6 +54,11 @@ final class DraftContext {
     return figures.day();
   }
 
+  /** Whether only the caller reads this draft. */
+  boolean isOnScreen() {
+    return purpose == DraftPurpose.READER;
+  }
+
   /** A yearly report is written for the public, and a quarterly one for a board. */
   boolean isPublic() {
     return period.months() == ReportPeriod.YEAR;

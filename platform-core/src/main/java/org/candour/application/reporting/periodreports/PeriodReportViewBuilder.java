@@ -54,7 +54,15 @@ final class PeriodReportViewBuilder {
     Journal journal = report.matter().orElseThrow().loaded().caseFile().journal();
     JournalEntry shareable =
         RestrictedContent.shareable(journal).find(frozen.get().sequence()).orElseThrow().entry();
-    List<ReportTable> tables = FrozenTables.read(shareable);
+    List<ReportTable> tables = new ArrayList<>(FrozenTables.read(shareable));
+    if (purpose == DraftPurpose.READER && isBoardPaper(tables)) {
+      DraftContext today = new DraftContext(request, report.period(), summaries, purpose);
+      for (PeriodReportTemplate.Section section : report.sections()) {
+        if (section.shows().contains(PeriodReportTemplate.Listing.BOARD_PAPER)) {
+          tables.addAll(BoardPaperTables.besideSentCopy(today, section, report.type(), tables));
+        }
+      }
+    }
     List<String> differences = new ArrayList<>();
     if (RestrictedContent.in(journal).redactedSequences().contains(shareable.sequence())) {
       differences.add(
