@@ -219,7 +219,7 @@ class CaseEntryDescriptionsTest {
       118 Meeting pack sent: What happens next
       119 Return uploaded | Northshire Police: the file in entry 4.
       120 Report checked: analysis
-      121 Restricted information or an address protected
+      121 Protected information withheld
       122 Further referral added | Referral R-1 was received on 2 March 2026.
       123 Person in a further referral | As given in referral R-1.
       124 Case details in a further referral | As given in referral R-1.
@@ -228,8 +228,8 @@ class CaseEntryDescriptionsTest {
       127 Delay recorded | Delayed for an inquest since 1 April 2026. To be reviewed by 1 April 2026.
       128 Delay reviewed | Delayed for an inquest since 1 April 2026. To be reviewed by 1 April 2026.
       129 Delay ended | Ended on 1 April 2026.
-      130 Protection copied from another record
-      131 Protection lifted
+      130 Copied from another record: a conflict of interest for Mo Field | Both records name the same person.
+      131 Protection lifted | It concerns a conflict of interest for Mo Field.
       """;
 
   private static List<JournalEvent> events() {

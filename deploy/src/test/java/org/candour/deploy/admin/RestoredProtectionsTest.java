@@ -54,10 +54,13 @@ import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.application.work.home.RestoreTaskService;
 import org.candour.deploy.fixture.CaseworkFixture;
 import org.candour.deploy.fixture.TestNode;
+import org.candour.domain.body.Actor;
 import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AccessEvent.RepresentativeRemoved;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -66,6 +69,8 @@ import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.protections.PersonMarks;
+import org.candour.engine.validation.Journal;
 import org.candour.persistence.backup.ServiceStorage;
 import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;
@@ -105,6 +110,8 @@ class RestoredProtectionsTest {
   private static Node live;
   private static Path backup;
   private static String kept;
+  private static String sibling;
+  private static String neighbour;
   private static String lost;
   private static String lostMatter;
   private static String waiting;
@@ -281,6 +288,13 @@ class RestoredProtectionsTest {
             Map.of("name", words("Joy Birch"), "relationship", choice("mother"))));
     live.record(nameAgency("council"));
     live.record(doStepFor("council", "returns", Map.of("known", words("His phone is watched."))));
+    sibling = live.refer();
+    neighbour = live.refer("Una Sloe");
+    live.onCase(
+        MO,
+        neighbour,
+        new FamilyCommand.AddRelative(
+            Map.of("name", words("Eva Sloe"), "address", words("3 Example Lane"))));
     waiting = referInPublic();
     backup = live.backUp();
 
@@ -340,6 +354,11 @@ class RestoredProtectionsTest {
     live.record(
         new ContactCommand.ChangeContactDetails(
             MOTHER, Map.of(ContactFields.SAFETY_WARNING, words("In a refuge."))));
+    live.onCase(
+        MO,
+        sibling,
+        new ContactCommand.ChangeContactDetails(
+            Family.SUBJECT, Map.of(FamilyFields.HIDE_ADDRESS, YES)));
     live.restrict(MO, kept, "returns", "council", "known");
     done(other.eraseName(kept));
     live.placeHold(MO, kept);
@@ -369,6 +388,7 @@ class RestoredProtectionsTest {
               new RepresentativeRemoved("council", new PersonId("kit")));
       assertThat(Family.of(history, Instant.MAX).member(MOTHER).orElseThrow().doNotContact())
           .isTrue();
+      assertCopiesAreStillCopies(restored);
       assertThat(restored.casework().retention().list(MO).orElseThrow().held()).hasSize(1);
       assertThat(
               restored
@@ -390,6 +410,8 @@ class RestoredProtectionsTest {
               new LostPeriod.Item(LostPeriod.Kind.LOST_WITH_PROTECTION, lost),
               new LostPeriod.Item(LostPeriod.Kind.LOST, lostMatter),
               new LostPeriod.Item(LostPeriod.Kind.PROTECTED_AGAIN, kept),
+              new LostPeriod.Item(LostPeriod.Kind.PROTECTED_AGAIN, sibling),
+              new LostPeriod.Item(LostPeriod.Kind.PROTECTION_TO_REPEAT, sibling),
               new LostPeriod.Item(LostPeriod.Kind.PROTECTION_TO_REPEAT, kept),
               new LostPeriod.Item(LostPeriod.Kind.ERASED_AGAIN, kept));
       assertThat(restored.casework().restoreTasks().view(user("uncle"), task).orElseThrow().items())
@@ -397,6 +419,33 @@ class RestoredProtectionsTest {
           .doesNotContain(kept);
       assertReferencesAreNew(restored);
     }
+  }
+
+  private static void assertCopiesAreStillCopies(Node restored) {
+    Journal source = Journal.of(restored.history(kept));
+    Journal copies = Journal.of(restored.history(sibling));
+    assertThat(new PersonMarks(source, MOTHER).isOriginal(FamilyFields.DO_NOT_CONTACT)).isTrue();
+    assertThat(new PersonMarks(copies, Family.SUBJECT).isOriginal(FamilyFields.HIDE_ADDRESS))
+        .isTrue();
+    assertThat(source.activeEntries(AccessEvent.ConflictDeclared.class))
+        .map(known -> known.entry().metadata().by())
+        .containsOnly(Actor.RESTORE);
+    assertThat(copies.activeEntries(AccessEvent.ConflictDeclared.class))
+        .map(known -> known.entry().metadata().by())
+        .containsOnly(Actor.SERVICE);
+    assertThat(
+            restored
+                .casework()
+                .protections()
+                .view(MO, sibling)
+                .orElseThrow()
+                .row(ProtectionKey.conflict(new PersonId("uncle")))
+                .orElseThrow()
+                .sources())
+        .map(from -> from.reference().orElseThrow())
+        .containsExactly(kept);
+    assertThat(restored.view(MO, neighbour).withoutRestricted().history().toString())
+        .doesNotContain("Example Lane");
   }
 
   private static void assertReferencesAreNew(Node restored) {

@@ -106,7 +106,7 @@ class WaysOutTest {
             "ReferredTextService",
             "RestoreEntryWriter",
             "SentReportProtector",
-            "UnsafeAddressCarrier");
+            "CopyRecorder");
   }
 
   /** The business handler only takes a meeting down. */

@@ -1,5 +1,6 @@
 package org.candour.application.cases;
 
+import org.candour.application.common.referral.SpreadingConflicts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,10 +160,8 @@ public record CaseCommandHandler(CommandContext context) {
     writer.updateCase(row.id(), head, derived);
     CaseUpdate update = new CaseUpdate(row.id(), all, entries, before, derived);
     CaseListeners.publish(context, update);
-    boolean conflicted = conflictCarrier().afterChange(row, update);
-    boolean restricted =
-        restrictionCarrier().follow(row.id(), journal.entries(), derived.caseFile().journal());
-    return addressCarrier().follow(row.id(), all, entries) || conflicted || restricted
+    boolean conflicted = conflictCarrier().afterChange(row, journal.entries(), derived);
+    return protectionCarrier().follow(row.id(), journal.entries(), derived.caseFile().journal()) || conflicted
         ? reloaded(row)
         : new UpdatedCase(row, all, derived.assessment(), head);
   }
@@ -171,13 +170,8 @@ public record CaseCommandHandler(CommandContext context) {
     return new ConflictCarrier(ReferralSource.of(context.request()));
   }
 
-  private RestrictionCarrier restrictionCarrier() {
-    return new RestrictionCarrier(ReferralSource.of(context.request()));
-  }
-
-  private UnsafeAddressCarrier addressCarrier() {
-    return new UnsafeAddressCarrier(
-        context.partnership(), context.tx(), context.data(), context.now());
+  private ProtectionCarrier protectionCarrier() {
+    return new ProtectionCarrier(ReferralSource.of(context.request()));
   }
 
   private UpdatedCase reloaded(CaseRow row) {
@@ -246,7 +240,7 @@ public record CaseCommandHandler(CommandContext context) {
     ConflictCarrier conflicts = conflictCarrier();
     CasePeople people =
         ReferralMatcher.people(CaseSubject.of(derived.assessment().facts()), derived.caseFile());
-    List<ConflictCarrier.Conflict> inherited = conflicts.inheritedBy(people);
+    List<SpreadingConflicts.Conflict> inherited = conflicts.inheritedBy(people);
     Optional<MatterType> matter =
         derived.assessment().matter().flatMap(review -> review.type().matter());
     JournalWriter writer = context.writer();
@@ -266,8 +260,7 @@ public record CaseCommandHandler(CommandContext context) {
       context.repository(MatterRepository.class).mark(context.partnership(), id);
     }
     boolean conflicted = conflicts.afterOpening(id, people, inherited);
-    boolean restricted = restrictionCarrier().follow(id, List.of(), Journal.of(all));
-    return addressCarrier().follow(id, all, all) || conflicted || restricted
+    return protectionCarrier().follow(id, Journal.of(List.of()), Journal.of(all)) || conflicted
         ? reloaded(row)
         : new UpdatedCase(row, all, after.assessment(), head);
   }

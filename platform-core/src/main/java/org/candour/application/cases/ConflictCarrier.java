@@ -1,20 +1,22 @@
 package org.candour.application.cases;
 
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.referral.ReferralMatcher;
 import org.candour.application.common.referral.ReferralSource;
+import org.candour.application.common.referral.SpreadingConflicts;
+import org.candour.application.common.referral.SpreadingConflicts.Conflict;
 import org.candour.application.common.referral.UnacceptedReferral;
-import org.candour.application.common.request.PartnershipData.StoredJournal;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
@@ -25,7 +27,6 @@ import org.candour.application.common.store.referral.ReferralAccessRepository.Ex
 import org.candour.application.messaging.mail.ConflictNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PublicReferralNotifier;
-import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
@@ -38,22 +39,25 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ProtectionEvent.Ground;
+import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
+import org.candour.domain.journal.ProtectionEvent.Source;
+import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.PublicReferralEvent.ReferralConflictRecorded;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.family.CasePeople;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.validation.Journal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries conflicts of interest between the cases and referrals whose people {@link
- * CasePeople#overlaps overlap}, and records them in the service's name.
+ * Copies conflicts of interest to the cases and referrals that they {@linkplain SpreadingConflicts
+ * reach}, in the service's name.
  *
- * <p>A carried conflict is carried on in turn, because a child's second referral need not name the
- * sister through whom her first was closed. It stops at a case in which it has been ended, and at
- * an earlier case that it would close to the whole business unit.
+ * <p>A conflict that was ended in a record returns only when a person declares it anew. A copy is
+ * not passed on to an earlier case that it would close to the whole business unit.
  *
  * <p>It keeps what it has read, so use it within one transaction.
  */
@@ -74,48 +78,40 @@ public final class ConflictCarrier {
           FurtherReferralEvent.class,
           NoteEvent.class);
 
-  /**
-   * One person's conflict of interest.
-   *
-   * @param isNew whether the current command declared it
-   * @param carried whether it was itself carried to the record that passes it on
-   */
-  record Conflict(PersonId person, Instant since, boolean isNew, boolean carried) {
-    Conflict(PersonId person, Instant since, boolean isNew) {
-      this(person, since, isNew, false);
-    }
-
-    Conflict passedOn() {
-      return new Conflict(person, since, isNew, true);
-    }
-
-    /** A match that is made after a case was opened excludes its referrer too. */
-    Conflict sinceAfterOpening() {
-      return new Conflict(person, Instant.MAX, isNew);
-    }
+  /** How a conflict comes to a record. */
+  private enum Arrival {
+    /** A person has just declared it, so it applies even where it was once ended. */
+    DECLARED,
+    /** The records have just come to match, so it excludes even the case's referrer. */
+    MATCHED,
+    STANDING
   }
 
-  /** A case or referral that has conflicts. */
-  private record Source(CasePeople people, List<Conflict> conflicts) {}
+  /** A case that is closed to someone. */
+  private record ClosedCase(String id, Journal journal, CasePeople people) {}
 
   private final ReferralSource in;
   private final MailEnqueuer mail;
-  private @Nullable List<Source> conflictedCases;
+  private final SpreadingConflicts conflicts;
+  private final CopyRecorder copies;
+  private @Nullable List<ClosedCase> closedCases;
   private @Nullable Map<CaseRow, CaseIdentifiers> identifiers;
 
   public ConflictCarrier(ReferralSource in) {
     this.in = in;
     this.mail = new MailEnqueuer(in.partnership(), in.tx(), in.data(), in.now());
+    this.conflicts = new SpreadingConflicts(in);
+    this.copies = new CopyRecorder(in);
   }
 
   /** Returns the conflicts that a new case about these people takes over. */
-  List<Conflict> inheritedBy(CasePeople people) {
-    return inRecords(people::overlaps).toList();
+  public List<Conflict> inheritedBy(CasePeople people) {
+    return Stream.concat(fromCases(people), fromReferrals(people)).toList();
   }
 
   /** Gives a new case those conflicts, and returns whether that added entries to it. */
-  boolean afterOpening(String caseId, CasePeople people, List<Conflict> inherited) {
-    return exchange(caseId, people, List.of(), inherited);
+  public boolean afterOpening(String caseId, CasePeople people, List<Conflict> inherited) {
+    return receive(caseId, people, inherited, Arrival.STANDING);
   }
 
   /**
@@ -123,23 +119,20 @@ public final class ConflictCarrier {
    *
    * @param row the case before the command
    */
-  boolean afterChange(CaseRow row, CaseUpdate update) {
-    CaseSubject about = CaseSubject.of(update.after().facts());
-    List<JournalEvent> events = update.appended().stream().map(JournalEntry::event).toList();
+  public boolean afterChange(CaseRow row, Journal before, DerivedCase derived) {
+    CaseSubject about = CaseSubject.of(derived.assessment().facts());
+    Journal after = derived.caseFile().journal();
     if (about.equals(row.about())
-        && events.stream()
+        && after.subList(before.size(), after.size()).stream()
+            .map(JournalEntry::event)
             .noneMatch(event -> RELEVANT.stream().anyMatch(kind -> kind.isInstance(event)))) {
       return false;
     }
-    CaseFile after = update.derived().caseFile();
-    CaseFile before =
-        in.data()
-            .asCaseFile(
-                row.id(), update.journal().subList(0, update.journal().size() - events.size()));
-    CasePeople people = ReferralMatcher.people(about, after);
-    CasePeople earlier = ReferralMatcher.people(row.about(), before);
-    AccessRecord access = AccessEngine.access(after);
-    AccessRecord earlierAccess = AccessEngine.access(before);
+    CasePeople people = ReferralMatcher.people(about, derived.caseFile());
+    CasePeople earlier =
+        ReferralMatcher.people(row.about(), in.data().asCaseFile(row.id(), before));
+    AccessRecord access = AccessRecord.of(after);
+    AccessRecord earlierAccess = AccessRecord.of(before);
     if (people.equals(earlier)
         && earlierAccess.excluded().entrySet().containsAll(access.excluded().entrySet())) {
       return false;
@@ -147,43 +140,42 @@ public final class ConflictCarrier {
     if (!access.excluded().isEmpty()) {
       closeReferrals(row.id(), Stream.of(earlier, people).distinct().toList());
     }
+    for (Conflict own : conflicts.inCase(row.id(), after, people)) {
+      boolean isNew = !earlierAccess.conflicts().containsKey(own.person());
+      spread(List.of(own), isNew ? Arrival.DECLARED : Arrival.STANDING);
+    }
     List<Conflict> incoming =
         people.equals(earlier)
             ? List.of()
-            : inRecords(other -> people.overlaps(other) && !earlier.overlaps(other))
-                .map(Conflict::sinceAfterOpening)
-                .toList();
-    Predicate<PersonId> isNew = person -> !earlierAccess.conflicts().containsKey(person);
-    return exchange(row.id(), people, conflictsIn(after, isNew), incoming);
+            : inheritedBy(people).stream().filter(conflict -> !conflict.reaches(earlier)).toList();
+    receive(row.id(), people, incoming, Arrival.MATCHED);
+    return copies.journalOf(row.id()).size() > after.size();
   }
 
   /** Catches up with a case that an earlier release, a restore or a concurrent command changed. */
   public void backfill(CaseRow row, CaseFile caseFile) {
     CasePeople people = ReferralMatcher.people(row.about(), caseFile);
-    exchange(
+    receive(
         row.id(),
         people,
-        conflictsIn(caseFile),
-        sparingLastManager(row.id(), fromCases(people::overlaps).toList()));
+        sparingLastManager(row.id(), fromCases(people).toList()),
+        Arrival.STANDING);
+    spread(conflicts.inCase(row.id(), caseFile.journal(), people), Arrival.STANDING);
   }
 
   /** Gives a public referral that has just arrived the conflicts recorded on other referrals. */
   public void afterArrival(String reference) {
     if (!repository().ownConflicts(in.partnership()).isEmpty()) {
-      CasePeople people = referral(reference).orElseThrow().people();
-      fromReferrals(people::overlaps).forEach(conflict -> record(reference, conflict.person()));
+      UnacceptedReferral referral = referral(reference).orElseThrow();
+      fromReferrals(referral.people())
+          .toList()
+          .forEach(conflict -> receive(referral, conflict.person(), Arrival.STANDING));
     }
   }
 
   /** Passes on a conflict that has just been recorded on a public referral. */
   public void afterDeclaration(String reference, PersonId person) {
-    CasePeople people = referral(reference).orElseThrow().people();
-    for (UnacceptedReferral other : UnacceptedReferral.all(in)) {
-      if (other.people().overlaps(people)) {
-        record(other.row().reference(), person);
-      }
-    }
-    spread(people, List.of(new Conflict(person, in.now(), true)));
+    spreadFrom(referral(reference).orElseThrow(), person, Arrival.DECLARED);
   }
 
   /**
@@ -191,134 +183,155 @@ public final class ConflictCarrier {
    * matched have since been corrected or erased.
    */
   public void afterAcceptance(List<Exclusion> exclusions, String caseId) {
-    List<Conflict> incoming = new ArrayList<>();
-    for (Exclusion exclusion : exclusions) {
-      // A blind audit also closes a case, but is no conflict.
-      if (exclusion
-          .caseId()
-          .map(id -> AccessEngine.access(file(id)).conflicts().containsKey(exclusion.person()))
-          .orElse(true)) {
-        incoming.add(new Conflict(exclusion.person(), in.now(), false));
-      }
-    }
-    if (!incoming.isEmpty()) {
-      exchange(caseId, peopleIn(row(caseId)), List.of(), incoming);
-    }
-  }
-
-  /** Records the incoming conflicts in a case, and passes them on with those that it had. */
-  private boolean exchange(
-      String caseId, CasePeople people, List<Conflict> own, List<Conflict> incoming) {
-    List<Conflict> added = record(caseId, people, incoming);
-    spread(people, Stream.concat(own.stream(), added.stream().map(Conflict::passedOn)).toList());
-    return !added.isEmpty();
-  }
-
-  private void spread(CasePeople from, List<Conflict> conflicts) {
-    if (conflicts.isEmpty()) {
+    if (exclusions.isEmpty()) {
       return;
     }
-    for (CaseRow row : sharingPartOfName(from)) {
-      CasePeople people = peopleIn(row);
-      if (people.overlaps(from)) {
-        exchange(row.id(), people, List.of(), sparingLastManager(row.id(), conflicts));
+    CasePeople people = peopleIn(row(caseId));
+    List<Conflict> incoming = new ArrayList<>();
+    for (Exclusion exclusion : exclusions) {
+      PersonId person = exclusion.person();
+      ProtectionKey key = ProtectionKey.conflict(person);
+      Optional<String> from = exclusion.caseId();
+      // A blind audit also closes a case, but is no conflict.
+      if (from.map(id -> accessTo(id).conflicts().containsKey(person)).orElse(true)) {
+        Source source =
+            from.map(id -> Source.inCase(id, key))
+                .orElseGet(() -> Source.inReferral(exclusion.referral(), key));
+        incoming.add(new Conflict(person, in.now(), from.isEmpty(), source, people));
       }
     }
+    record(caseId, people, incoming, Arrival.STANDING);
+    spread(conflicts.inCase(caseId, copies.journalOf(caseId), people), Arrival.STANDING);
+  }
+
+  /** Records conflicts in a case and passes the copies on. Returns whether it added entries. */
+  private boolean receive(
+      String caseId, CasePeople people, List<Conflict> incoming, Arrival arrival) {
+    if (incoming.isEmpty()) {
+      return false;
+    }
+    int size = copies.journalOf(caseId).size();
+    Set<PersonId> added = record(caseId, people, incoming, arrival);
+    if (!added.isEmpty()) {
+      spread(
+          conflicts.inCase(caseId, copies.journalOf(caseId), people).stream()
+              .filter(conflict -> added.contains(conflict.person()))
+              .toList(),
+          Arrival.STANDING);
+    }
+    return copies.journalOf(caseId).size() > size;
+  }
+
+  /** Passes the conflicts of one record on to the cases that they reach. */
+  private void spread(List<Conflict> own, Arrival arrival) {
+    if (own.isEmpty()) {
+      return;
+    }
+    for (CaseRow row : sharingPartOfName(own.get(0).people())) {
+      CasePeople people = peopleIn(row);
+      List<Conflict> reaching = own.stream().filter(conflict -> conflict.reaches(people)).toList();
+      receive(row.id(), people, sparingLastManager(row.id(), reaching), arrival);
+    }
+  }
+
+  private void spreadFrom(UnacceptedReferral referral, PersonId person, Arrival arrival) {
+    conflicts
+        .inReferral(referral, person)
+        .ifPresent(
+            conflict -> {
+              spread(List.of(conflict), arrival);
+              UnacceptedReferral.all(in).stream()
+                  .filter(other -> conflict.reaches(other.people()))
+                  .forEach(other -> receive(other, person, arrival));
+            });
   }
 
   /**
    * A half-sibling's referral can link two unrelated cases. Their managers must not then lose the
    * cases that they have been running, through conflicts that nobody declared about those families.
    */
-  private List<Conflict> sparingLastManager(String caseId, List<Conflict> conflicts) {
-    if (conflicts.stream().noneMatch(Conflict::carried)) {
-      return conflicts;
+  private List<Conflict> sparingLastManager(String caseId, List<Conflict> incoming) {
+    if (incoming.stream().allMatch(Conflict::original)) {
+      return incoming;
     }
     Set<PersonId> managers = new HashSet<>(in.data().authorityAt(in.now()).businessUnitMembers());
-    managers.removeAll(AccessEngine.access(file(caseId)).conflicts().keySet());
-    conflicts.stream()
-        .filter(conflict -> !conflict.carried())
-        .map(Conflict::person)
-        .forEach(managers::remove);
-    boolean leavesNobody = conflicts.stream().map(Conflict::person).toList().containsAll(managers);
-    return conflicts.stream()
+    managers.removeAll(accessTo(caseId).conflicts().keySet());
+    incoming.stream().filter(Conflict::original).map(Conflict::person).forEach(managers::remove);
+    boolean leavesNobody = incoming.stream().map(Conflict::person).toList().containsAll(managers);
+    return incoming.stream()
         .filter(conflict -> !(leavesNobody && managers.contains(conflict.person())))
         .toList();
   }
 
-  /** Appends the conflicts that apply to a case, and returns them. */
-  private List<Conflict> record(String caseId, CasePeople people, List<Conflict> incoming) {
-    if (incoming.isEmpty()) {
-      return List.of();
-    }
-    CaseFile caseFile = file(caseId);
-    Set<PersonId> conflicted = new HashSet<>(AccessEngine.access(caseFile).conflicts().keySet());
-    EntryMetadata opening = caseFile.journal().get(0).metadata();
-    List<Conflict> added = new ArrayList<>();
-    for (Conflict conflict : incoming) {
+  /** Appends the conflicts that apply to a case, and returns the people whom it newly excludes. */
+  private Set<PersonId> record(
+      String caseId, CasePeople people, List<Conflict> incoming, Arrival arrival) {
+    Journal journal = copies.journalOf(caseId);
+    Set<PersonId> conflicted = AccessRecord.of(journal).conflicts().keySet();
+    Set<PersonId> added = new HashSet<>();
+    Set<JournalEvent> events = new LinkedHashSet<>();
+    for (Conflict conflict :
+        incoming.stream()
+            .filter(conflict -> !conflict.source().id().equals(caseId))
+            .sorted(Comparator.comparing(Conflict::original).reversed())
+            .toList()) {
       PersonId person = conflict.person();
-      if (conflicted.contains(person) || (!conflict.isNew() && hadConflict(caseFile, person))) {
-        continue;
-      }
-      if (!conflict.isNew()
-          && person.equals(opening.by().person())
-          && !conflict.since().isAfter(opening.recorded())) {
-        // Losing their own referral would tell the referrer whom the other case is about.
-        new ConflictNotifier(mail).referrerNotExcluded(caseId, person);
-      } else {
-        conflicted.add(person);
-        added.add(conflict);
+      var copy =
+          new ProtectionCarried(
+              ProtectionKey.conflict(person), conflict.source(), Ground.SAME_PERSON);
+      if (conflicted.contains(person)) {
+        if (conflict.original() && SpreadingConflicts.hasSource(journal, person)) {
+          CopyRecorder.furtherSource(journal, copy).ifPresent(events::add);
+        }
+      } else if (added.contains(person)) {
+        if (conflict.original()) {
+          events.add(copy);
+        }
+      } else if (arrival == Arrival.DECLARED || !SpreadingConflicts.hadConflict(journal, person)) {
+        if (arrival == Arrival.STANDING && referredDespite(conflict, journal)) {
+          new ConflictNotifier(mail).referrerNotExcluded(caseId, person);
+        } else {
+          added.add(person);
+          events.add(new ConflictDeclared(person, REASON));
+          events.add(copy);
+        }
       }
     }
-    if (!added.isEmpty()) {
-      long sequence = append(caseId, added);
+    if (copies.append(caseId, List.copyOf(events)) && !added.isEmpty()) {
       closeReferrals(caseId, List.of(people));
-      new ConflictNotifier(mail).carried(caseId, sequence, AccessEngine.access(file(caseId)));
+      new ConflictNotifier(mail).ifUnmanaged(caseId, journal.size() + 1L, accessTo(caseId));
     }
     return added;
   }
 
-  private static boolean hadConflict(CaseFile caseFile, PersonId person) {
-    return caseFile.journal().stream()
-        .anyMatch(
-            entry ->
-                entry.effective()
-                    && entry.event() instanceof ConflictDeclared declared
-                    && declared.person().equals(person));
+  /** Losing their own referral would tell the referrer whom the other case is about. */
+  private static boolean referredDespite(Conflict conflict, Journal journal) {
+    EntryMetadata opening = journal.get(0).metadata();
+    return conflict.person().equals(opening.by().person())
+        && !conflict.since().isAfter(opening.recorded());
   }
 
-  /** Returns the sequence number of the first new entry. */
-  private long append(String caseId, List<Conflict> conflicts) {
-    JournalSubject subject = JournalSubject.ofCase(caseId);
-    StoredJournal journal = in.data().journal(subject, caseId);
-    // Another node's clock may be ahead, and the projections must cover the new entries.
-    Instant last = journal.entries().get(journal.entries().size() - 1).metadata().recorded();
-    ServiceEntries entries = entriesAt(last.isAfter(in.now()) ? last : in.now());
-    entries.append(
-        subject,
-        caseId,
-        journal,
-        conflicts.stream()
-            .<JournalEvent>map(conflict -> new ConflictDeclared(conflict.person(), REASON))
-            .toList());
-    in.data().cases().markChanged(caseId);
-    entries.reproject(caseId, in.data().journal(subject, caseId));
-    return journal.entries().size() + 1L;
-  }
-
-  private void record(String referral, PersonId person) {
+  private void receive(UnacceptedReferral referral, PersonId person, Arrival arrival) {
+    String reference = referral.row().reference();
+    var ended = new ReferralConflictRecorded(reference, person, false);
     if (repository()
-        .ownConflicts(in.partnership())
-        .contains(new Exclusion(referral, person, Optional.empty()))) {
+            .ownConflicts(in.partnership())
+            .contains(new Exclusion(reference, person, Optional.empty()))
+        || (arrival != Arrival.DECLARED
+            && in.journal()
+                .entries()
+                .active(ReferralConflictRecorded.class)
+                .anyMatch(ended::equals))) {
       return;
     }
-    entriesAt(in.now())
+    new ServiceEntries(in.partnership(), in.tx(), in.data(), in.now())
         .append(
             JournalSubject.ofPartnership(in.partnership().value()),
             Ids.ofPartnership(in.partnership()),
             in.journal(),
-            List.of(new ReferralConflictRecorded(referral, person, true)));
-    repository().setConflict(in.partnership(), referral, person, true);
+            List.of(new ReferralConflictRecorded(reference, person, true)));
+    repository().setConflict(in.partnership(), reference, person, true);
+    spreadFrom(referral, person, Arrival.STANDING);
   }
 
   /** A referral that no case has yet follows the cases that it matches, until it is accepted. */
@@ -327,63 +340,37 @@ public final class ConflictCarrier {
     new PublicReferralNotifier(mail).accessChanged();
   }
 
-  private Stream<Conflict> inRecords(Predicate<CasePeople> matches) {
-    return Stream.concat(fromCases(matches), fromReferrals(matches));
-  }
-
-  private Stream<Conflict> fromCases(Predicate<CasePeople> matches) {
-    if (conflictedCases == null) {
+  private Stream<Conflict> fromCases(CasePeople people) {
+    if (closedCases == null) {
       List<String> ids = repository().casesWithExclusions(in.partnership());
       List<CaseRow> rows = ids.isEmpty() ? List.of() : in.tx().cases().byIds(in.partnership(), ids);
-      conflictedCases = new ArrayList<>();
+      closedCases = new ArrayList<>();
       List<StoredCase> cases = in.data().cases().inBatches(rows);
       for (int i = 0; i < rows.size(); i++) {
+        CaseRow row = rows.get(i);
         CaseFile caseFile = cases.get(i).caseFile();
-        conflictedCases.add(
-            new Source(
-                ReferralMatcher.people(rows.get(i).about(), caseFile), conflictsIn(caseFile)));
+        closedCases.add(
+            new ClosedCase(
+                row.id(), caseFile.journal(), ReferralMatcher.people(row.about(), caseFile)));
       }
     }
-    return conflictedCases.stream()
-        .filter(source -> matches.test(source.people()))
-        .flatMap(source -> source.conflicts().stream());
+    return closedCases.stream()
+        .filter(closed -> closed.people().overlaps(people))
+        .flatMap(
+            closed -> conflicts.inCase(closed.id(), closed.journal(), closed.people()).stream())
+        .filter(conflict -> conflict.reaches(people));
   }
 
-  private Stream<Conflict> fromReferrals(Predicate<CasePeople> matches) {
+  private Stream<Conflict> fromReferrals(CasePeople people) {
     List<Conflict> found = new ArrayList<>();
     for (Exclusion own : repository().ownConflicts(in.partnership())) {
       referral(own.referral())
-          .filter(referral -> matches.test(referral.people()))
-          .ifPresent(
-              referral -> found.add(new Conflict(own.person(), referral.row().received(), false)));
+          .filter(referral -> referral.people().overlaps(people))
+          .flatMap(referral -> conflicts.inReferral(referral, own.person()))
+          .filter(conflict -> conflict.reaches(people))
+          .ifPresent(found::add);
     }
     return found.stream();
-  }
-
-  private static List<Conflict> conflictsIn(CaseFile caseFile) {
-    return conflictsIn(caseFile, person -> false);
-  }
-
-  private static List<Conflict> conflictsIn(CaseFile caseFile, Predicate<PersonId> isNew) {
-    return AccessEngine.access(caseFile).conflicts().entrySet().stream()
-        .map(
-            each ->
-                new Conflict(
-                    each.getKey(),
-                    each.getValue().start(),
-                    isNew.test(each.getKey()),
-                    wasCarried(caseFile, each.getKey())))
-        .toList();
-  }
-
-  private static boolean wasCarried(CaseFile caseFile, PersonId person) {
-    return caseFile
-        .journal()
-        .activeEntries(ConflictDeclared.class)
-        .filter(known -> ((ConflictDeclared) known.event()).person().equals(person))
-        .reduce((earlier, later) -> later)
-        .filter(known -> known.entry().metadata().by().equals(Actor.SERVICE))
-        .isPresent();
   }
 
   /** Narrows the search to the cases that can overlap, so that few have to be loaded. */
@@ -411,8 +398,8 @@ public final class ConflictCarrier {
     return ReferralMatcher.people(row.about(), in.data().cases().file(row));
   }
 
-  private CaseFile file(String caseId) {
-    return in.data().cases().file(row(caseId));
+  private AccessRecord accessTo(String caseId) {
+    return AccessRecord.of(copies.journalOf(caseId));
   }
 
   CaseRow row(String caseId) {
@@ -424,10 +411,6 @@ public final class ConflictCarrier {
         .repository(PublicReferralRepository.class)
         .find(in.partnership(), reference)
         .flatMap(row -> UnacceptedReferral.of(in, row));
-  }
-
-  private ServiceEntries entriesAt(Instant now) {
-    return new ServiceEntries(in.partnership(), in.tx(), in.data(), now);
   }
 
   private ReferralAccessRepository repository() {

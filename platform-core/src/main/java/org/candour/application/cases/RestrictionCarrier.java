@@ -3,29 +3,36 @@ package org.candour.application.cases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ProtectionEvent.Decision;
+import org.candour.domain.journal.ProtectionEvent.Ground;
+import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.QuotedWords;
+import org.candour.domain.journal.ProtectionEvent.Source;
+import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.cases.CaseLinks;
+import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.validation.Journal;
@@ -33,38 +40,60 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Records where a case repeats a sentence that is restricted in a linked case, or in one that a
- * conflict of interest would carry over to. Only lifting the restriction ends that protection.
+ * conflict of interest would carry over to. The copy stays until a person lifts it.
  */
-public record RestrictionCarrier(ReferralSource in) {
+record RestrictionCarrier(ReferralSource in) {
   /** The events, besides case details, that can change who is in a case. */
   private static final List<Class<?>> ABOUT_PEOPLE =
       List.of(FamilyEvent.class, FurtherReferralEvent.class, CorrectionEvent.class);
 
   /** Follows a change to a case, and returns whether that added entries to it. */
-  public boolean follow(String caseId, List<JournalEntry> before, Journal after) {
+  boolean follow(String caseId, Journal before, Journal after) {
     List<JournalEntry> appended = after.subList(before.size(), after.size());
     boolean peopleChanged =
         appended.stream().map(JournalEntry::event).anyMatch(RestrictionCarrier::mayChangePeople);
-    RestrictedWords was = RestrictedContent.in(before).ownSentences();
-    RestrictedWords now = RestrictedContent.in(after).ownSentences();
-    if (!now.equals(was) || (peopleChanged && !now.isEmpty())) {
-      ConflictCarrier cases = new ConflictCarrier(in);
-      CaseRow row = cases.row(caseId);
-      RestrictedWords lifted = was.only(sentence -> !now.contains(sentence));
-      for (CaseRow other :
-          Stream.concat(
-                  CaseLinks.in(after).keySet().stream()
-                      .flatMap(link -> in.data().caseOf(link).stream()),
-                  cases.sharingPartOfName(cases.peopleIn(row)).stream())
-              .filter(found -> areRelated(found, row))
-              .toList()) {
-        Journal theirs = in.data().journal(JournalSubject.ofCase(other.id()), other.id()).entries();
-        update(other.id(), theirs, theirs, lifted);
-      }
+    Map<Source, RestrictedWords> was = originals(caseId, before);
+    Map<Source, RestrictedWords> now = originals(caseId, after);
+    if (!now.equals(was) || peopleChanged) {
+      spread(caseId, after, now, source -> !was.containsKey(source));
     }
     // A link is written to both cases in turn, so each looks after itself.
     boolean linked = !CaseLinks.in(appended).isEmpty();
-    return update(caseId, after, peopleChanged || linked ? after : appended, RestrictedWords.NONE);
+    return takeFromRelated(caseId, peopleChanged || linked ? after : appended);
+  }
+
+  /** Catches up with a case, in which nothing counts as newly restricted. */
+  void backfill(String caseId, Journal journal) {
+    spread(caseId, journal, originals(caseId, journal), source -> false);
+    takeFromRelated(caseId, journal);
+  }
+
+  private static Map<Source, RestrictedWords> originals(String caseId, Journal journal) {
+    Map<Source, RestrictedWords> originals = new LinkedHashMap<>();
+    RestrictedContent.in(journal)
+        .ownSentencesByProtection()
+        .forEach((key, sentences) -> originals.put(Source.inCase(caseId, key), sentences));
+    return originals;
+  }
+
+  private void spread(
+      String caseId,
+      Journal journal,
+      Map<Source, RestrictedWords> originals,
+      Predicate<Source> isNew) {
+    if (originals.values().stream().allMatch(RestrictedWords::isEmpty)) {
+      return;
+    }
+    ConflictCarrier cases = new ConflictCarrier(in);
+    CaseRow row = cases.row(caseId);
+    for (CaseRow other :
+        Stream.concat(
+                CaseLinks.in(journal).keySet().stream()
+                    .flatMap(link -> in.data().caseOf(link).stream()),
+                cases.sharingPartOfName(cases.peopleIn(row)).stream())
+            .toList()) {
+      relation(other, row).ifPresent(ground -> carry(originals, isNew, ground, other.id()));
+    }
   }
 
   /** A case detail that is only yes or no cannot say who a person is. */
@@ -74,43 +103,10 @@ public record RestrictionCarrier(ReferralSource in) {
         : ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event));
   }
 
-  private boolean update(
-      String caseId, Journal journal, List<JournalEntry> changed, RestrictedWords lifted) {
-    RestrictedWords sentences = restrictedInRelated(caseId, changed);
-    if ((sentences.isEmpty() && lifted.isEmpty())
-        || RollingUpgrade.refuses(ProtectionsRecorded.class, in.tx())) {
-      return false;
-    }
-    RestrictedContent content = RestrictedContent.in(journal);
-    Set<QuotedWords> missing = new LinkedHashSet<>(content.repeatsOf(sentences));
-    Set<QuotedWords> freed = new HashSet<>(content.repeatsOf(lifted));
-    freed.removeAll(missing);
-    Set<QuotedWords> recorded = new HashSet<>();
-    List<JournalEvent> events = new ArrayList<>();
-    for (KnownEntry known : RestrictedContent.protectedElsewhere(journal).toList()) {
-      List<QuotedWords> quotations = ((ProtectionsRecorded) known.event()).quotations();
-      if (Collections.disjoint(quotations, freed)) {
-        recorded.addAll(quotations);
-      } else {
-        events.add(Corrected.withdrawalOf(known.sequence()));
-        missing.addAll(quotations);
-      }
-    }
-    missing.removeIf(quoted -> freed.contains(quoted) || recorded.contains(quoted));
-    if (!missing.isEmpty()) {
-      events.add(new ProtectionsRecorded(List.copyOf(missing), List.of(), List.of()));
-    }
-    if (!events.isEmpty()) {
-      new UnsafeAddressCarrier(in.partnership(), in.tx(), in.data(), in.now())
-          .append(caseId, events);
-    }
-    return !events.isEmpty();
-  }
-
   /** Few cases have a restriction, and only one that these entries repeat is loaded. */
-  private RestrictedWords restrictedInRelated(String caseId, List<JournalEntry> entries) {
+  private boolean takeFromRelated(String caseId, List<JournalEntry> entries) {
     if (!RestrictedWords.hasText(entries)) {
-      return RestrictedWords.NONE;
+      return false;
     }
     List<CaseRow> sources =
         in
@@ -121,22 +117,119 @@ public record RestrictionCarrier(ReferralSource in) {
             .filter(source -> !source.id().equals(caseId))
             .toList();
     if (sources.isEmpty()) {
-      return RestrictedWords.NONE;
+      return false;
     }
     Predicate<RestrictedWords> repeated = RestrictedWords.repeatedIn(entries);
     CaseLoader cases = in.data().cases();
-    return RestrictedWords.union(
-        sources.stream()
-            .filter(source -> repeated.test(cases.identifiersOf(source).restricted()))
-            .filter(source -> areRelated(new ConflictCarrier(in).row(caseId), source))
-            .map(source -> RestrictedContent.in(cases.file(source).journal()).ownSentences()));
+    boolean added = false;
+    for (CaseRow source : sources) {
+      Optional<Ground> ground =
+          repeated.test(cases.identifiersOf(source).restricted())
+              ? relation(new ConflictCarrier(in).row(caseId), source)
+              : Optional.empty();
+      if (ground.isPresent()) {
+        added |=
+            carry(
+                originals(source.id(), cases.file(source).journal()),
+                original -> false,
+                ground.get(),
+                caseId);
+      }
+    }
+    return added;
   }
 
-  private boolean areRelated(CaseRow row, CaseRow source) {
+  private boolean carry(
+      Map<Source, RestrictedWords> originals,
+      Predicate<Source> isNew,
+      Ground ground,
+      String caseId) {
+    CopyRecorder copies = new CopyRecorder(in);
+    boolean added = false;
+    for (Map.Entry<Source, RestrictedWords> original : originals.entrySet()) {
+      Source source = original.getKey();
+      Journal journal = copies.journalOf(caseId);
+      RestrictedWords sentences =
+          isNew.test(source) ? original.getValue() : notRevealed(original.getValue(), journal);
+      Set<QuotedWords> repeats =
+          new LinkedHashSet<>(RestrictedContent.in(journal).repeatsOf(sentences));
+      Set<QuotedWords> missing = new LinkedHashSet<>(repeats);
+      List<JournalEvent> further = new ArrayList<>();
+      for (KnownEntry known : RestrictedContent.protectedElsewhere(journal).toList()) {
+        List<QuotedWords> recorded = ((ProtectionsRecorded) known.event()).quotations();
+        recorded.forEach(missing::remove);
+        if (!Collections.disjoint(recorded, repeats)) {
+          var copy =
+              new ProtectionCarried(ProtectionKey.quotation(known.sequence()), source, ground);
+          CopyRecorder.furtherSource(journal, copy).ifPresent(further::add);
+        }
+      }
+      List<JournalEvent> events = new ArrayList<>();
+      if (!missing.isEmpty()) {
+        events.add(new ProtectionsRecorded(List.copyOf(missing), List.of(), List.of()));
+        events.add(
+            new ProtectionCarried(ProtectionKey.quotation(journal.size() + 1L), source, ground));
+      }
+      events.addAll(further);
+      added |= copies.append(caseId, events);
+    }
+    return added;
+  }
+
+  /** Leaves out each sentence whose copy a person has lifted or allowed in this case. */
+  private static RestrictedWords notRevealed(RestrictedWords sentences, Journal journal) {
+    ProtectionHistory history = ProtectionHistory.of(journal);
+    // An earlier release withdrew copies itself, which was nobody's decision.
+    Set<Long> withdrawn = new HashSet<>();
+    for (JournalEntry entry : journal) {
+      if (entry.event() instanceof CorrectionEvent.Corrected correction
+          && correction.field().equals(CorrectionEvent.Corrected.WITHDRAWN)
+          && !entry.metadata().by().equals(Actor.SERVICE)) {
+        withdrawn.add(correction.sequence());
+      }
+    }
+    List<ProtectionKey> narrowed = new ArrayList<>();
+    List<QuotedWords> lifted = new ArrayList<>();
+    for (JournalEntry entry : journal) {
+      if (entry.event() instanceof ProtectionsRecorded recorded) {
+        ProtectionKey key = ProtectionKey.quotation(entry.sequence());
+        if (withdrawn.contains(entry.sequence())) {
+          lifted.addAll(recorded.quotations());
+        } else if (history.latest(key, Decision.ALLOW).isPresent()) {
+          narrowed.add(key);
+        }
+      }
+    }
+    if (lifted.isEmpty() && narrowed.isEmpty()) {
+      return sentences;
+    }
+    RestrictedContent content = RestrictedContent.in(journal);
+    return sentences.only(
+        sentence ->
+            narrowed.stream().noneMatch(key -> history.allows(key, sentence))
+                && content.repeatsOf(sentences.only(sentence::equals)).stream()
+                    .noneMatch(
+                        repeat -> lifted.stream().anyMatch(words -> overlap(words, repeat))));
+  }
+
+  private static boolean overlap(QuotedWords first, QuotedWords second) {
+    return first.answer().equals(second.answer())
+        && first.cell().equals(second.cell())
+        && first.from() < second.to()
+        && second.from() < first.to();
+  }
+
+  /** Returns why a case takes copies from another, if it does. */
+  private Optional<Ground> relation(CaseRow row, CaseRow source) {
+    if (row.id().equals(source.id()) || in.data().cases().isMatter(row.kind())) {
+      return Optional.empty();
+    }
+    if (CaseLinks.in(new CopyRecorder(in).journalOf(row.id())).containsKey(source.reference())) {
+      return Optional.of(Ground.LINK);
+    }
     ConflictCarrier cases = new ConflictCarrier(in);
-    return !row.id().equals(source.id())
-        && !in.data().cases().isMatter(row.kind())
-        && (CaseLinks.in(in.data().cases().file(row).journal()).containsKey(source.reference())
-            || cases.peopleIn(row).overlaps(cases.peopleIn(source)));
+    return cases.peopleIn(row).overlaps(cases.peopleIn(source))
+        ? Optional.of(Ground.SAME_PERSON)
+        : Optional.empty();
   }
 }

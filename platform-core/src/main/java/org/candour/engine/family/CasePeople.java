@@ -67,7 +67,8 @@ public record CasePeople(List<CaseSubject> subjects, List<CaseSubject> relatives
                         .anyMatch(relative::isSamePerson));
   }
 
-  private boolean hasSubjectOf(CasePeople other) {
+  /** Whether this record names one of the other's subjects, in any role. */
+  public boolean hasSubjectOf(CasePeople other) {
     return other.subjects.stream().anyMatch(subject -> everyone().anyMatch(subject::isSamePerson));
   }
 }

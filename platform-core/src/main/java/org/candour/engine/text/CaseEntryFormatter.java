@@ -15,6 +15,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
@@ -80,6 +81,9 @@ public record CaseEntryFormatter(
     if (by.equals(Actor.SERVICE)) {
       return "Candour, automatically";
     }
+    if (by.equals(Actor.RESTORE)) {
+      return "Candour, after a restore from a backup";
+    }
     String name = people.apply(by.person());
     if (name.equalsIgnoreCase(by.capacity())) {
       return by.capacity();
@@ -100,6 +104,12 @@ public record CaseEntryFormatter(
         && (Deaths.isRecordedBy(event) || Deaths.isWithdrawnBy(event))) {
       return DeathEntryFormatter.text(
           event, Family.includingRemoved(history).withFacts(assessment.facts(), framework));
+    }
+    if (entry.event() instanceof AccessEvent.ConflictDeclared conflict
+        && entry.metadata().by().equals(Actor.SERVICE)) {
+      return EntryText.of(
+          "Conflict of interest carried over: " + people.apply(conflict.person()),
+          "They can no longer see this case.");
     }
     if (entry.event() instanceof ContactEvent contact) {
       return new ContactEntryFormatter(names(frameworkOf(entry)), Journal.of(history))

@@ -77,20 +77,8 @@ final class CaseEventFormatter {
     if (event instanceof AuditEvent auditEvent) {
       return new AuditEntryFormatter(names).text(auditEvent);
     }
-    if (event instanceof ProtectionEvent.ProtectionReviewed reviewed) {
-      return EntryText.of(
-          switch (reviewed.decision()) {
-            case KEEP -> "Protection checked and kept";
-            case LIFT -> "Protection lifted";
-            case ALLOW -> "Withheld words allowed";
-            case CHECK_AGAIN -> "Copied protection to be checked again";
-          });
-    }
-    if (event instanceof ProtectionEvent.ProtectionCarried) {
-      return EntryText.of("Protection copied from another record");
-    }
-    if (event instanceof ProtectionEvent) {
-      return EntryText.of("Restricted information or an address protected");
+    if (event instanceof ProtectionEvent protection) {
+      return new ProtectionEntryFormatter(names).text(protection);
     }
     if (event instanceof DisclosureEvent) {
       return EntryText.of("Possible personal details confirmed for sharing");

@@ -27,19 +27,28 @@ public final class LiftedSourceListener {
       Set<ProtectionKey> ended =
           keysIn(Journal.of(after.subList(0, after.size() - update.appended().size())));
       ended.removeAll(keysIn(after));
-      if (!ended.isEmpty() && !RollingUpgrade.refuses(ProtectionReviewed.class, context.tx())) {
-        DirectCopies copies = new DirectCopies(context.request());
-        ended.stream()
-            .map(copies.from(update.caseId()))
-            .flatMap(List::stream)
-            .distinct()
-            .forEach(
-                copy ->
-                    copies.append(
-                        copy,
-                        new ProtectionReviewed(
-                            copy.protection().key(), Decision.CHECK_AGAIN, Map.of())));
-      }
+      recheck(context, update.caseId(), ended);
+    }
+  }
+
+  /**
+   * Marks the copies of some protections as unchecked.
+   *
+   * @param source a case's id, or the reference of a waiting referral
+   */
+  public static void recheck(CommandContext context, String source, Set<ProtectionKey> ended) {
+    if (!ended.isEmpty() && !RollingUpgrade.refuses(ProtectionReviewed.class, context.tx())) {
+      DirectCopies copies = new DirectCopies(context.request());
+      ended.stream()
+          .map(copies.from(source))
+          .flatMap(List::stream)
+          .distinct()
+          .forEach(
+              copy ->
+                  copies.append(
+                      copy,
+                      new ProtectionReviewed(
+                          copy.protection().key(), Decision.CHECK_AGAIN, Map.of())));
     }
   }
 

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.ConflictCarrier;
+import org.candour.application.cases.protections.LiftedSourceListener;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.referral.ReferralAccess;
@@ -23,6 +25,7 @@ import org.candour.application.messaging.mail.PublicReferralNotifier;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicReferralEvent.Handling;
 import org.candour.domain.journal.RetentionEvent;
@@ -136,8 +139,9 @@ final class PublicReferralHandler {
     if (row.held()) {
       moveHold(reference, caseId);
     }
-    conflictCarrier().afterAcceptance(ReferralAccess.of(context.request()).exclusions(row), caseId);
+    var exclusions = ReferralAccess.of(context.request()).exclusions(row);
     referrals.accept(context.partnership(), reference, decided(Optional.of(caseId)));
+    conflictCarrier().afterAcceptance(exclusions, caseId);
     emailOutcome(reference);
   }
 
@@ -217,6 +221,9 @@ final class PublicReferralHandler {
             context.partnership(), row.reference(), command.person(), command.conflicted());
     if (command.conflicted()) {
       conflictCarrier().afterDeclaration(row.reference(), command.person());
+    } else {
+      LiftedSourceListener.recheck(
+          context, row.reference(), Set.of(ProtectionKey.conflict(command.person())));
     }
     new PublicReferralNotifier(MailEnqueuer.of(context.request())).accessChanged();
   }

@@ -1,5 +1,7 @@
 package org.candour.application.common.journal;
 
+import org.candour.domain.journal.ProtectionKey;
+import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,14 +45,15 @@ import org.candour.engine.family.FamilyFields;
 public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
   /** The details that protect a person. The log says only whether each is set. */
   private static final List<String> FLAGS =
-      List.of(FamilyFields.DO_NOT_CONTACT, ContactFields.SAFETY_WARNING, ContactFields.LEFT_OUT);
+      List.of(FamilyFields.DO_NOT_CONTACT, ContactFields.SAFETY_WARNING, FamilyFields.HIDE_ADDRESS, ContactFields.LEFT_OUT);
 
   private static final Map<String, Function<JournalEvent, List<Protection>>> BY_KIND =
       Map.ofEntries(
           kind(CaseOpened.class, event -> set(event, "reference")),
           kind(ConflictDeclared.class, event -> set(event, "conflict", event.person())),
           kind(ConflictEnded.class, event -> lift(event, "conflict", event.person())),
-          kind(AccessRevoked.class, event -> set(event, "access", event.person())),
+          kind(ProtectionCarried.class, Protection::ofSource),
+ kind(AccessRevoked.class, event -> set(event, "access", event.person())),
           kind(
               RepresentativeRemoved.class,
               event -> set(event, "part", event.agency(), event.person())),
@@ -93,6 +96,14 @@ public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
   /** The stored names of the events that can hold a protection. */
   public static final Set<String> KINDS = BY_KIND.keySet();
 
+  /** Those of the {@link #KINDS} that are copies when the service writes them. */
+  public static final Set<String> COPIED_KINDS =
+      Set.of(
+          StoredNames.of(ConflictDeclared.class),
+          StoredNames.of(PublicReferralEvent.ReferralConflictRecorded.class),
+          StoredNames.of(FamilyMemberChanged.class),
+          StoredNames.of(ContactDetailsRecorded.class));
+
   /** Returns an event's protections. Each one's own event gives that protection again. */
   public static List<Protection> in(JournalEvent event) {
     return BY_KIND.getOrDefault(StoredNames.of(event.getClass()), other -> List.of()).apply(event);
@@ -115,6 +126,14 @@ public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
 
   private static List<Protection> lift(JournalEvent event, Object... key) {
     return List.of(new Protection(List.of(key), true, event.withAnswers(Map.of())));
+  }
+
+  /** A copied house or sentence is not logged, because a restore copies it again. */
+  private static List<Protection> ofSource(ProtectionCarried event) {
+    ProtectionKey.Type type = event.protection().type();
+    return type == ProtectionKey.Type.HOUSE || type == ProtectionKey.Type.QUOTATION
+        ? List.of()
+        : set(event, "source", event.protection(), event.source());
   }
 
   private static List<Protection> ofWebhook(WebhookSwitched event) {

@@ -1,5 +1,6 @@
 package org.candour.application.common.journal;
 
+import org.candour.domain.body.Actor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -52,6 +53,9 @@ public record RecoveryLog(PartnershipId partnership, TreeHeadDirectory folder) {
   /** Followed by a time in epoch milliseconds, before which lines may have been lost for good. */
   private static final String GAP = "gap-until-";
 
+  /** Followed by the journal and hash of a protection that the service copied. */
+  private static final String COPY = "copy";
+
   private static final Set<String> ERASURES =
       Set.of(StoredNames.of(ValuesErased.class), StoredNames.of(PublicReferralHandled.class));
 
@@ -90,6 +94,11 @@ public record RecoveryLog(PartnershipId partnership, TreeHeadDirectory folder) {
       return erased;
     }
 
+    /** Whether the service copied a protection from another record. */
+    public boolean isCopy(LoggedProtection logged) {
+      return lines.contains(copyLine(logged.subject(), logged.hash()));
+    }
+
     /** Returns the protections, oldest first. */
     public List<LoggedProtection> protections() {
       return lines.stream()
@@ -116,6 +125,7 @@ public record RecoveryLog(PartnershipId partnership, TreeHeadDirectory folder) {
       throw RollbackException.refused(UNWRITABLE);
     }
     List<String> lines = new ArrayList<>(erasures);
+    lines.addAll(copies(entries));
     protections(entries, entry -> values).forEach(logged -> lines.add(logged.line()));
     if (!lines.isEmpty()) {
       tx.afterCommit(
@@ -151,8 +161,9 @@ public record RecoveryLog(PartnershipId partnership, TreeHeadDirectory folder) {
     List<String> lines = new ArrayList<>();
     for (List<String> subjects : contents.isComplete() ? changed : List.of(List.<String>of())) {
       lines.addAll(erased.apply(subjects));
-      protections(
-              tx.journals().ofKinds(partnership, subjects, Protection.KINDS),
+      List<StoredEntry> entries = tx.journals().ofKinds(partnership, subjects, Protection.KINDS);
+      lines.addAll(copies(entries));
+      protections(entries,
               entry ->
                   tx.journals()
                       .valuesAt(partnership, Map.of(entry.subject(), Set.of(entry.sequence()))))
@@ -216,6 +227,19 @@ public record RecoveryLog(PartnershipId partnership, TreeHeadDirectory folder) {
       }
     }
     return lines;
+  }
+
+  private static List<String> copies(List<StoredEntry> entries) {
+    return ofKinds(entries, Protection.COPIED_KINDS).stream()
+        .filter(
+            stored ->
+                parse(stored).filter(entry -> entry.metadata().by().equals(Actor.SERVICE)).isPresent())
+        .map(stored -> copyLine(stored.subject(), stored.hash().hex()))
+        .toList();
+  }
+
+  private static String copyLine(String subject, String hash) {
+    return String.join(" ", COPY, subject, hash);
   }
 
   private static List<LoggedProtection> protections(

@@ -1,5 +1,9 @@
 package org.candour.application.common.referral;
 
+import org.candour.engine.participants.AccessRecord;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.engine.validation.Journal;
+import java.util.function.Predicate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -14,20 +18,26 @@ import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.CaseReferrals;
 
 /**
- * Records which referrals {@link CasePeople#overlaps overlap} a case that excludes a user. A match
+ * Records which referrals a case's exclusions {@linkplain SpreadingConflicts reach}. A match
  * is never removed, so erasing or correcting a name does not restore access.
  */
 public record ReferralMatcher(ReferralSource in) {
 
   /** Matches a case as it is now, whether or not it is yet closed to anyone. */
   public void matchCase(String caseId) {
-    match(UnacceptedReferral.all(in), List.of(caseId));
+    Map<String, CasePeople> referrals = people(UnacceptedReferral.all(in));
+    if (!referrals.isEmpty()) {
+      store(caseId, people(in.data().cases().load(caseId, in.now()))::overlaps, referrals);
+    }
   }
 
   /** Matches a case by each of these versions of its people. */
   public void matchCase(String caseId, List<CasePeople> versions) {
     Map<String, CasePeople> referrals = people(UnacceptedReferral.all(in));
-    versions.forEach(people -> store(caseId, people, referrals));
+    if (!referrals.isEmpty()) {
+      Journal journal = in.data().journal(JournalSubject.ofCase(caseId), caseId).entries();
+      versions.forEach(people -> store(caseId, reach(caseId, journal, people), referrals));
+    }
   }
 
   /** Matches the referrals that have just arrived, or that an earlier release stored. */
@@ -63,18 +73,31 @@ public record ReferralMatcher(ReferralSource in) {
       Map<String, CasePeople> referred = people(referrals);
       for (String id : caseIds) {
         LoadedCase loaded = in.data().cases().load(id, in.now());
-        store(id, people(CaseSubject.of(loaded.assessment().facts()), loaded.caseFile()), referred);
+        store(id, reach(id, loaded.caseFile().journal(), people(loaded)), referred);
       }
     }
   }
 
-  private void store(String caseId, CasePeople people, Map<String, CasePeople> referrals) {
+  /** A blind audit reaches as far as an original conflict. */
+  private Predicate<CasePeople> reach(String caseId, Journal journal, CasePeople people) {
+    if (!AccessRecord.of(journal).blind().isEmpty()) {
+      return people::overlaps;
+    }
+    var conflicts = new SpreadingConflicts(in).inCase(caseId, journal, people);
+    return referral -> conflicts.stream().anyMatch(conflict -> conflict.reaches(referral));
+  }
+
+  private static CasePeople people(LoadedCase loaded) {
+    return people(CaseSubject.of(loaded.assessment().facts()), loaded.caseFile());
+  }
+
+  private void store(String caseId, Predicate<CasePeople> matches, Map<String, CasePeople> referrals) {
     repository()
         .addMatches(
             in.partnership(),
             caseId,
             referrals.entrySet().stream()
-                .filter(referral -> referral.getValue().overlaps(people))
+                .filter(referral -> matches.test(referral.getValue()))
                 .map(Map.Entry::getKey)
                 .toList());
   }

@@ -47,6 +47,16 @@ public record ServiceEntries(
       String id,
       PartnershipData.StoredJournal journal,
       List<JournalEvent> events) {
+    append(subject, id, journal, events, Actor.SERVICE);
+  }
+
+  /** Appends events in one of the service's capacities. */
+  public void append(
+      JournalSubject subject,
+      String id,
+      PartnershipData.StoredJournal journal,
+      List<JournalEvent> events,
+      Actor by) {
     List<JournalEntry> before = journal.entries();
     Instant last = before.isEmpty() ? now : before.get(before.size() - 1).metadata().recorded();
     Instant at = last.isAfter(now) ? last : now;
@@ -54,8 +64,7 @@ public record ServiceEntries(
     EntryMetadata metadata =
         new EntryMetadata(
             new AtInstant(at),
-            at,
-            Actor.SERVICE,
+            at, by,
             EntryBasis.ACT,
             framework.version(),
             data.calendar().version());

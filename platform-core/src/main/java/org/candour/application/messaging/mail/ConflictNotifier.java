@@ -1,5 +1,6 @@
 package org.candour.application.messaging.mail;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.Set;
 import org.candour.application.common.store.Ids;
@@ -8,12 +9,12 @@ import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.validation.Authority;
 
 /**
- * Emails about the conflicts of interest that the service carries over to a case. They name nobody,
+ * Emails about the conflicts of interest that no task in a case can point out. They name nobody,
  * and never the record that a conflict came from.
  */
 public record ConflictNotifier(MailEnqueuer context) {
   private static final String KEY_PREFIX = "conflict#";
-  private static final String CARRIED = KEY_PREFIX + "carried";
+  
   private static final String REFERRER = KEY_PREFIX + "referrer";
   private static final String UNMANAGED = KEY_PREFIX + "unmanaged";
 
@@ -21,18 +22,15 @@ public record ConflictNotifier(MailEnqueuer context) {
   private static final String ADD_COLLEAGUE = "conflicts/add-colleague";
 
   /**
-   * Tells the business unit and, if none of it can now open the case, the scrutineer.
+   * Tells the business unit and the scrutineer if none of the unit can now open a case.
    *
    * @param sequence the entry that records the conflict
    */
-  public void carried(String caseId, long sequence, AccessRecord access) {
+  public void ifUnmanaged(String caseId, long sequence, AccessRecord access) {
     Authority authority = context.authority();
     Set<PersonId> unit = authority.businessUnitMembers();
     String occurrence = Long.toString(sequence);
     if (!access.excluded().keySet().containsAll(unit)) {
-      List<PersonId> readers =
-          unit.stream().filter(person -> !access.excluded().containsKey(person)).toList();
-      context.enqueue(readers, MailKind.YOURS, caseId, CARRIED, occurrence);
       return;
     }
     List<PersonId> scrutineers =
@@ -63,28 +61,30 @@ public record ConflictNotifier(MailEnqueuer context) {
     return about.equals(ADD_COLLEAGUE);
   }
 
-  static MailItem render(String about, String reference) {
-    if (about.equals(UNMANAGED)) {
-      return MailItem.of(
-          MailKind.YOURS,
-          "Action needed: No one in the business unit can open a case (" + reference + ")",
-          "Everyone in the business unit has a conflict of interest in case "
-              + reference
-              + ". We have asked them to add another person to manage it. Its deadlines are running.",
-          MailItem.Link.to("Open the case", "cases", reference));
-    }
-    return MailItem.of(
-        MailKind.YOURS,
-        "Action needed: Check a conflict of interest (" + reference + ")",
-        about.equals(CARRIED)
-            ? "A conflict of interest has been carried over to case "
-                + reference
-                + " from a referral or case about the same person or family. End it if it does not apply."
-            : "The person who entered case "
-                + reference
-                + " has a conflict of interest in a referral or case about the same person or family."
-                + " They can still open this one. Record the conflict if it applies here too.",
-        MailItem.Link.to("Check who can see the case", "cases", reference, "access"));
+  /** Drops what an earlier release queued about a copy, which the case's task now covers. */
+  static Optional<MailItem> render(String about, String reference) {
+    return switch (about) {
+      case UNMANAGED ->
+          Optional.of(
+              MailItem.of(
+                  MailKind.YOURS,
+                  "Action needed: No one in the business unit can open a case (" + reference + ")",
+                  "Everyone in the business unit has a conflict of interest in case "
+                      + reference
+                      + ". We have asked them to add another person to manage it. Its deadlines are running.",
+                  MailItem.Link.to("Open the case", "cases", reference)));
+      case REFERRER ->
+          Optional.of(
+              MailItem.of(
+                  MailKind.YOURS,
+                  "Action needed: Decide whether a referrer can see their case (" + reference + ")",
+                  "The person who entered case "
+                      + reference
+                      + " has a conflict of interest in a referral or case about the same person or family."
+                      + " They can still open this one. Record the conflict if it applies here too.",
+                  MailItem.Link.to("Check who can see the case", "cases", reference, "access")));
+      default -> Optional.empty();
+    };
   }
 
   static MailItem renderRequestForColleague() {

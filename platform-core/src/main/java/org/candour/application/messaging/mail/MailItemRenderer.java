@@ -77,7 +77,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender, Map<String, Cas
           about(
               ConflictNotifier::isInCase,
               CASE,
-              mail -> Optional.of(ConflictNotifier.render(mail.row().about(), mail.reference()))),
+              mail -> ConflictNotifier.render(mail.row().about(), mail.reference())),
           about(
               ConflictNotifier::asksForColleague,
               NO_CASE,

@@ -1,12 +1,11 @@
 package org.candour.application.people.partnerships;
 
+import org.candour.application.cases.ProtectionCarrier;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.ConflictCarrier;
-import org.candour.application.cases.RestrictionCarrier;
-import org.candour.application.cases.UnsafeAddressCarrier;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.Clocks;
@@ -59,7 +58,7 @@ record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource c
     ServiceEntries entries = new ServiceEntries(partnership, tx, data, now);
     ReferralSource source = new ReferralSource(partnership, tx, data, now);
     ConflictCarrier conflicts = new ConflictCarrier(source);
-    RestrictionCarrier restrictions = new RestrictionCarrier(source);
+    ProtectionCarrier protections = new ProtectionCarrier(source);
     List<StoredCase> cases = data.cases().inBatches(rows);
     for (int i = 0; i < rows.size(); i++) {
       CaseRow row = rows.get(i);
@@ -72,13 +71,7 @@ record ProtectionBackfill(Store store, ReferenceDataCache cache, InstantSource c
         entries.append(subject, row.id(), data.journal(subject, row.id()), List.of(missing.get()));
         entries.refresh(List.of(row));
       }
-      RestrictedContent restricted = RestrictedContent.in(caseFile.journal());
-      if (!restricted.words().isEmpty()) {
-        new SentReportProtector(partnership, tx, data, now).follow(row.id(), restricted);
-        new UnsafeAddressCarrier(partnership, tx, data, now)
-            .follow(row.id(), caseFile.journal(), caseFile.journal());
-      }
-      restrictions.follow(row.id(), List.of(), caseFile.journal());
+      protections.backfill(row, caseFile);
       conflicts.backfill(row, caseFile);
     }
     rows.forEach(row -> tx.repository(DisclosureRepository.class).markProtected(partnership, row));

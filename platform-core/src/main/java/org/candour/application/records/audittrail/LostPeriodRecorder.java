@@ -1,5 +1,8 @@
 package org.candour.application.records.audittrail;
 
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.referral.ReferralSource;
+import org.candour.application.cases.ProtectionCarrier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,10 +87,12 @@ final class LostPeriodRecorder {
             references(logged.stream().map(line -> line.protection().event())))
         .forEach((year, count) -> periods.skipReferences(partnership, year, count));
     // Cases come first, so that a conflict is matched to a referral before its names are erased.
-    lostByJournal(logged, kept).entrySet().stream()
+    Map<String, List<LoggedProtection>> byJournal = lostByJournal(logged, kept);
+    byJournal.entrySet().stream()
         .sorted(Comparator.comparing(lost -> lost.getKey().equals(Ids.ofPartnership(partnership))))
         .forEach(lost -> repeat(lost.getKey(), inForce(lost.getValue())));
-    erasures.forEach(this::listErasures);
+    byJournal.keySet().forEach(this::carryAgain);
+ erasures.forEach(this::listErasures);
     periods.add(partnership, period, items);
   }
 
@@ -123,7 +128,7 @@ final class LostPeriodRecorder {
   }
 
   /** Returns those that were not withdrawn, replaced or lifted. */
-  private static List<JournalEvent> inForce(List<LoggedProtection> lost) {
+  private static List<LoggedProtection> inForce(List<LoggedProtection> lost) {
     List<LoggedProtection> standing = new ArrayList<>();
     Map<Long, String> hashes = new HashMap<>();
     for (LoggedProtection line : lost) {
@@ -133,20 +138,32 @@ final class LostPeriodRecorder {
       hashes.put(line.sequence(), line.hash());
       standing.add(line);
     }
-    Map<List<Object>, Protection> latest = new LinkedHashMap<>();
-    standing.forEach(line -> latest.put(line.protection().key(), line.protection()));
-    return latest.values().stream()
-        .filter(protection -> !protection.lifted())
-        .map(Protection::event)
-        .toList();
+    Map<List<Object>, LoggedProtection> latest = new LinkedHashMap<>();
+    standing.forEach(line -> latest.put(line.protection().key(), line));
+    return latest.values().stream().filter(line -> !line.protection().lifted()).toList();
   }
 
-  private void repeat(String subject, List<JournalEvent> events) {
+  /** Other cases must not show a repeated address or restriction until the next backfill. */
+  private void carryAgain(String subject) {
+    PartnershipData data = entries.data();
+    tx.cases()
+        .byId(partnership, subject)
+        .ifPresent(
+            row ->
+                new ProtectionCarrier(new ReferralSource(partnership, tx, data, entries.now()))
+                    .backfill(
+                        row,
+                        data.asCaseFile(
+                            subject, data.journal(JournalSubject.ofCase(subject), subject))));
+  }
+
+  private void repeat(String subject, List<LoggedProtection> lost) {
     Optional<JournalSubject> owner = entries.ownerOf(subject);
     if (owner.isPresent()) {
-      items.addAll(new ProtectionRepeater(entries, owner.get(), subject).repeat(events));
+      items.addAll(new ProtectionRepeater(entries, owner.get(), subject).repeat(lost, log::isCopy));
       return;
     }
+    List<JournalEvent> events = lost.stream().map(line -> line.protection().event()).toList();
     boolean wasProtected =
         erasures.containsKey(subject)
             || events.stream()

@@ -1,5 +1,14 @@
 package org.candour.application.records.audittrail;
 
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.protections.WarnedAddresses;
+import org.candour.engine.protections.PersonMarks;
+import org.candour.domain.journal.ProtectionKey;
+import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
+import org.candour.application.common.command.StoredNames;
+import org.candour.domain.body.Actor;
+import org.candour.application.common.journal.LoggedProtection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -91,17 +100,60 @@ final class ProtectionRepeater {
   }
 
   /** Returns what the business unit should be told. */
-  Set<LostPeriod.Item> repeat(List<JournalEvent> lost) {
-    lost.forEach(this::add);
+  Set<LostPeriod.Item> repeat(List<LoggedProtection> lost, Predicate<LoggedProtection> isCopy) {
+    List<JournalEvent> originals = new ArrayList<>();
+    for (LoggedProtection line : lost) {
+      JournalEvent event = line.protection().event();
+      int start = repeated.size();
+      add(event);
+      if (Protection.COPIED_KINDS.contains(StoredNames.of(event.getClass())) && !isCopy.test(line)) {
+        List<JournalEvent> added = repeated.subList(start, repeated.size());
+        originals.addAll(added);
+        added.clear();
+      }
+    }
+    repeated.addAll(sourcesOfCopies(lost));
     if (!repeated.isEmpty()) {
       entries.append(subject, id, before, repeated);
+    }
+    if (!originals.isEmpty()) {
+      entries.append(subject, id, entries.data().journal(subject, id), originals, Actor.RESTORE);
+    }
+    if (!repeated.isEmpty() || !originals.isEmpty()) {
       reproject();
       listCase(LostPeriod.Kind.PROTECTED_AGAIN);
     }
     return items;
   }
 
+  /** A source is recorded again only beside its copy. */
+  private List<JournalEvent> sourcesOfCopies(List<LoggedProtection> lost) {
+    Set<ProtectionKey> copied = new HashSet<>();
+    for (JournalEvent event : repeated) {
+      if (event instanceof ConflictDeclared conflict) {
+        copied.add(ProtectionKey.conflict(conflict.person()));
+      }
+      WarnedAddresses.memberOf(event)
+          .ifPresent(
+              member ->
+                  PersonMarks.DETAILS.stream()
+                      .filter(event.answers()::containsKey)
+                      .forEach(
+                          detail -> {
+                            copied.add(PersonMarks.key(detail, member));
+                            copied.add(ProtectionKey.address(member));
+                          }));
+    }
+    return lost.stream()
+        .map(line -> line.protection().event())
+        .filter(event -> event instanceof ProtectionCarried copy && copied.contains(copy.protection()))
+        .toList();
+  }
+
   private void add(JournalEvent event) {
+    if (event instanceof ProtectionCarried) {
+      return;
+    }
     if (event instanceof Corrected withdrawal) {
       withdraw(withdrawal);
     } else if (event instanceof PublicReferralHandled referral) {
@@ -116,10 +168,10 @@ final class ProtectionRepeater {
       listCase(LostPeriod.Kind.PROTECTION_TO_REPEAT);
     } else if (event instanceof ReturnRestricted restriction) {
       restrict(restriction);
+    } else if (event instanceof FamilyMemberChanged || event.answers().containsKey(FamilyFields.HIDE_ADDRESS)) {
+      repeated.add(event);
     } else if (event instanceof ContactDetailsRecorded details) {
       warn(details);
-    } else if (event instanceof FamilyMemberChanged) {
-      repeated.add(event);
     } else if (event instanceof InvitationEnded guest) {
       uninvite(guest);
     } else {
@@ -220,6 +272,10 @@ final class ProtectionRepeater {
       lost.answers()
           .keySet()
           .forEach(field -> repeated.add(lost.withAnswers(Map.of(field, REASON))));
+    } else if (lost.answers().containsKey(ContactFields.SAFETY_WARNING)
+        && !new PersonMarks(before.entries(), lost.member()).has(FamilyFields.HIDE_ADDRESS)) {
+      // The lost warning may have cleared the backup's answer that the address is safe.
+      repeated.add(lost.withAnswers(Map.of(FamilyFields.HIDE_ADDRESS, new Value.YesNo(true))));
     }
   }
 

@@ -266,7 +266,7 @@ class RedactedCopyTest {
   }
 
   @Test
-  void and_every_reader_of_another_case_lose_its_address_while_this_one_warns(TestStore db) {
+  void and_every_reader_of_another_case_lose_its_address_once_this_one_warns(TestStore db) {
     SearchScenario at = SearchScenario.on(db);
     Siblings earlier = withResident(at, "Kit Hawthorn", "3 Quince Ln");
     Siblings family = family(at);
@@ -284,7 +284,7 @@ class RedactedCopyTest {
     family.execute(
         new FamilyCommand.ChangeFamilyMember(
             MOTHER, Map.of("do-not-contact", new Value.YesNo(false))));
-    assertThat(List.of(earlier, later)).noneMatch(isHidden);
+    assertThat(List.of(earlier, later)).as("until a person lifts each copy").allMatch(isHidden);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.candour.application.reviews.reports;
 
+import org.candour.application.common.command.ProtectionCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.candour.application.RestrictableReturn.EVENT;
@@ -52,6 +53,7 @@ import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.publication.ReleasableFiles;
@@ -501,7 +503,7 @@ class RestrictedAnswersTest {
   }
 
   @Test
-  void is_withheld_in_a_case_of_the_same_family_until_the_restriction_is_lifted(TestStore db) {
+  void is_withheld_in_a_case_of_the_same_family_even_once_the_restriction_is_lifted(TestStore db) {
     sent(db);
     var mother =
         new FamilyCommand.AddRelative(
@@ -521,7 +523,20 @@ class RestrictedAnswersTest {
     assertThat(shareable(unrelated)).contains(SECRET);
 
     council.restrict();
-    assertThat(shareable(sibling)).contains(SECRET);
+    assertThat(shareable(sibling)).doesNotContain(RESTRICTED);
+    var protections = at.casework().protections();
+    var copy = protections.view(at.user("manager"), sibling).orElseThrow().rows().get(0);
+    assertThat(copy.sources()).map(source -> source.reference().orElseThrow()).containsExactly(council.reference());
+    council.at().onCase("manager", unrelated, mother);
+    assertThat(shareable(unrelated)).as("a copy does not spread").contains(SECRET);
+
+    council.restrict("intelligence");
+    var lift = new ProtectionCommand.LiftProtection(copy.key(), "The panel wrote it.", List.of());
+    done(protections.execute(at.user("manager"), sibling, lift, CommandOptions.now()));
+    council.at().onCase("manager", sibling, Commands.addRelative("Una Lane", "sister"));
+    at.casework().partnerships().backfillProtections(at.user("manager").partnership());
+    assertThat(shareable(sibling)).as("a lifted copy stays lifted").contains(SECRET);
+    council.restrict();
 
     council.restrict("intelligence", "events");
     council

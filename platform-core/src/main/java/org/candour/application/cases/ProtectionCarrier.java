@@ -1,0 +1,56 @@
+package org.candour.application.cases;
+
+import java.util.List;
+import org.candour.application.common.referral.ReferralSource;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.records.copies.SentReportProtector;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.FurtherReferralEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.WarnedAddresses;
+import org.candour.engine.validation.Journal;
+
+/** Copies marks, hidden addresses and restricted sentences between related cases. */
+public record ProtectionCarrier(ReferralSource in) {
+  /** The events that can hold an address or a warning. */
+  private static final List<Class<?>> ABOUT_PEOPLE =
+      List.of(
+          ReviewEvent.FactsRecorded.class,
+          FamilyEvent.class,
+          ContactEvent.ContactDetailsRecorded.class,
+          FurtherReferralEvent.class,
+          CorrectionEvent.class);
+
+  /** Follows a change to a case, and returns whether that added entries to it. */
+  public boolean follow(String caseId, Journal before, Journal after) {
+    boolean added = new RestrictionCarrier(in).follow(caseId, before, after);
+    if (after.subList(before.size(), after.size()).stream()
+        .map(JournalEntry::event)
+        .anyMatch(event -> ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event)))) {
+      added |= new MarkCarrier(in).follow(caseId, before, after);
+      added |= new UnsafeAddressCarrier(in).follow(caseId, before, after);
+    }
+    return added;
+  }
+
+  /**
+   * Catches up with a case that an earlier release, a restore or a concurrent command changed. It
+   * brings back nothing that was lifted.
+   */
+  public void backfill(CaseRow row, CaseFile caseFile) {
+    Journal journal = caseFile.journal();
+    RestrictedContent restricted = RestrictedContent.in(journal);
+    if (WarnedAddresses.everWarned(journal) || !restricted.words().isEmpty()) {
+      new SentReportProtector(in.partnership(), in.tx(), in.data(), in.now())
+          .follow(row.id(), restricted);
+      new MarkCarrier(in).backfill(row.id(), journal);
+      new UnsafeAddressCarrier(in).backfill(row.id(), journal);
+    }
+    new RestrictionCarrier(in).backfill(row.id(), journal);
+  }
+}
