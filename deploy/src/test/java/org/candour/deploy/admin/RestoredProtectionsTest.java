@@ -285,7 +285,13 @@ class RestoredProtectionsTest {
     live.access(kept, new AccessCommand.AddRepresentative(new PersonId("kit"), "council", false));
     live.record(
         new FamilyCommand.AddRelative(
-            Map.of("name", words("Joy Birch"), "relationship", choice("mother"))));
+            Map.of(
+                "name",
+                words("Joy Birch"),
+                "relationship",
+                choice("mother"),
+                "address",
+                words("3 Example Lane"))));
     live.record(nameAgency("council"));
     live.record(doStepFor("council", "returns", Map.of("known", words("His phone is watched."))));
     sibling = live.refer();

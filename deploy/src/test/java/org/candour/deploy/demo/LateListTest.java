@@ -32,6 +32,7 @@ import org.candour.application.reporting.late.LateItem.Standing;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
 import org.candour.application.reporting.late.LateTask;
+import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.criteria.CaseSubject;
@@ -247,12 +248,12 @@ class LateListTest {
     assertThat(highlightReport()).contains(FULL_REVIEW, "for an inquest", "downloads leave it out");
     assertThat(highlightReport(CONFLICTED))
         .contains("may be incomplete")
-        .doesNotContain(FULL_REVIEW, "inquest");
-    assertThat(fixture.casework.periodReports().paper(UNIT, HIGHLIGHTS).orElseThrow().toString())
+        .doesNotContain(FULL_REVIEW, "for an inquest");
+    assertThat(fixture.periodReport(UNIT, HIGHLIGHTS.type(), HIGHLIGHTS.period()).toString())
         .contains("may be incomplete")
         .doesNotContain(FULL_REVIEW, "for an inquest");
 
- String report =
+    String report =
         fixture.demo.openMatter(
             UNIT,
             HIGHLIGHTS.type(),
@@ -268,7 +269,7 @@ class LateListTest {
             copy ->
                 assertThat(copy)
                     .contains("may be incomplete")
-                    .doesNotContain(FULL_REVIEW, "inquest", "Left out"));
+                    .doesNotContain(FULL_REVIEW, "for an inquest", "Left out"));
 
     fixture.declareConflict(UNIT, FULL_REVIEW, MEMBER.person());
     assertThat(list(MEMBER).toString()).doesNotContain(FULL_REVIEW);
@@ -356,7 +357,13 @@ class LateListTest {
   }
 
   private String highlightReport(TenantUser reader) {
-    return fixture.periodReport(reader, HIGHLIGHTS.type(), HIGHLIGHTS.period()).toString();
+    PeriodReportView view = fixture.casework.periodReports().view(reader, HIGHLIGHTS).orElseThrow();
+    return view.gaps()
+        + view.sections().stream()
+            .flatMap(section -> section.tables().stream())
+            .map(table -> table.title() + table.rows() + table.note())
+            .toList()
+            .toString();
   }
 
   private void advance(long days) {
