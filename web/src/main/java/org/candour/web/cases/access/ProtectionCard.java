@@ -104,7 +104,7 @@ public record ProtectionCard(
 
   private static String ground(Ground ground) {
     return switch (ground) {
-      case SAME_PERSON -> "both name the same person";
+      case SAME_PERSON -> "both concern the same person or family";
       case SAME_HOUSE -> "both give the same house";
       case LINK -> "the two are linked";
     };

@@ -143,7 +143,7 @@ class ProtectionsSectionTest {
             "because the two are linked. It has been lifted there")
         .doesNotContain("Source not recorded", "A record that you cannot open");
     assertThat(page(copy(MOTHER, List.of(), hidden)))
-        .contains("A record that you cannot open, because both name the same person.");
+        .contains("A record that you cannot open, because both concern the same person or family.");
     assertThat(page(copy(MOTHER, List.of()))).contains("Source not recorded");
   }
 
