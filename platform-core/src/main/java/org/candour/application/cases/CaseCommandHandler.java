@@ -1,11 +1,12 @@
 package org.candour.application.cases;
 
-import org.candour.application.common.referral.SpreadingConflicts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.candour.application.cases.carriers.ConflictCarrier;
+import org.candour.application.cases.carriers.ProtectionCarrier;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.CaseCommand;
@@ -27,6 +28,7 @@ import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.referral.ReferralEvents;
 import org.candour.application.common.referral.ReferralMatcher;
 import org.candour.application.common.referral.ReferralSource;
+import org.candour.application.common.referral.SpreadingConflicts;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
@@ -161,7 +163,8 @@ public record CaseCommandHandler(CommandContext context) {
     CaseUpdate update = new CaseUpdate(row.id(), all, entries, before, derived);
     CaseListeners.publish(context, update);
     boolean conflicted = conflictCarrier().afterChange(row, journal.entries(), derived);
-    return protectionCarrier().follow(row.id(), journal.entries(), derived.caseFile().journal()) || conflicted
+    return protectionCarrier().follow(row.id(), journal.entries(), derived.caseFile().journal())
+            || conflicted
         ? reloaded(row)
         : new UpdatedCase(row, all, derived.assessment(), head);
   }

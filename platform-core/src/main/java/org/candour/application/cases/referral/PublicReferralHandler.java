@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
-import org.candour.application.cases.ConflictCarrier;
+import org.candour.application.cases.carriers.ConflictCarrier;
 import org.candour.application.cases.protections.LiftedSourceListener;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.RollbackException;

@@ -1,11 +1,11 @@
 package org.candour.application.people.partnerships;
 
-import org.candour.application.cases.ProtectionCarrier;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.cases.ConflictCarrier;
+import org.candour.application.cases.carriers.ConflictCarrier;
+import org.candour.application.cases.carriers.ProtectionCarrier;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.Clocks;
@@ -17,14 +17,12 @@ import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
-import org.candour.application.records.copies.SentReportProtector;
 import org.candour.application.work.search.Batches;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.protections.RestrictedContent;
 
 /**
  * Records the protections of cases that an earlier release wrote, and carries over their conflicts

@@ -1,8 +1,5 @@
 package org.candour.application.records.audittrail;
 
-import org.candour.application.common.request.PartnershipData;
-import org.candour.application.common.referral.ReferralSource;
-import org.candour.application.cases.ProtectionCarrier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,10 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.cases.carriers.ProtectionCarrier;
 import org.candour.application.common.command.StoredNames;
 import org.candour.application.common.journal.LoggedProtection;
 import org.candour.application.common.journal.Protection;
 import org.candour.application.common.journal.RecoveryLog;
+import org.candour.application.common.referral.ReferralSource;
+import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.Store;
@@ -92,7 +92,7 @@ final class LostPeriodRecorder {
         .sorted(Comparator.comparing(lost -> lost.getKey().equals(Ids.ofPartnership(partnership))))
         .forEach(lost -> repeat(lost.getKey(), inForce(lost.getValue())));
     byJournal.keySet().forEach(this::carryAgain);
- erasures.forEach(this::listErasures);
+    erasures.forEach(this::listErasures);
     periods.add(partnership, period, items);
   }
 

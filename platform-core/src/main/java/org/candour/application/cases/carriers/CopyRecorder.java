@@ -1,4 +1,4 @@
-package org.candour.application.cases;
+package org.candour.application.cases.carriers;
 
 import java.time.Instant;
 import java.util.List;

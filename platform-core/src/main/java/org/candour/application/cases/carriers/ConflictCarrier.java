@@ -1,4 +1,4 @@
-package org.candour.application.cases;
+package org.candour.application.cases.carriers;
 
 import java.util.ArrayList;
 import java.util.Comparator;
