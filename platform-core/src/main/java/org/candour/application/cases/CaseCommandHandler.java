@@ -229,6 +229,7 @@ public record CaseCommandHandler(CommandContext context) {
                   "basis", "This cannot be recorded as a past event, because it breaks a rule.")
               .withRemedy("Answer every required question."));
     }
+    accepted.forEach(entry -> context.data().savedTexts().add(id, entry, field -> true));
     return create(id, accepted, derived, CaseListeners::publish);
   }
 

@@ -121,6 +121,17 @@ class RestrictedWordsNoticeTest {
             .caseLinks()
             .execute(at.user("manager"), council.reference(), link, CommandOptions.now()));
     assertThat(isTold(note("manager", other, QUOTING))).isTrue();
+
+    var sibling =
+        List.of(
+            new CaseLinkCommand.LinkCase(council.reference(), CaseLinkEvent.Relation.SAME_FAMILY));
+    var referral = Commands.refer("police", QUOTING);
+    assertThat(
+            isTold(
+                at.casework()
+                    .cases()
+                    .refer(at.user("manager"), referral, sibling, CommandOptions.now())))
+        .isTrue();
   }
 
   @Test

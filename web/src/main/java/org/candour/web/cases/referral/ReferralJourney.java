@@ -272,9 +272,12 @@ record ReferralJourney(ReferralChannel channel, ReferralForm blank, String id, I
       return refuse(CHECK, errors);
     }
     Outcome<Response> sent = channel.send(draft.orElseThrow().id(), outline.form());
-    return sent instanceof Outcome.Done<Response> done
-        ? done.result()
-        : refuse(CHECK, errorsOf(sent));
+    if (sent instanceof Outcome.Done<Response> done) {
+      return done.wordsWithheld()
+          ? PageResponses.sayingWordsAreWithheld(done.result())
+          : done.result();
+    }
+    return refuse(CHECK, errorsOf(sent));
   }
 
   /** Stops a referral whose sender last saw another version of the policy. */
