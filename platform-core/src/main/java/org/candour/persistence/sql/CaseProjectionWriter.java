@@ -12,7 +12,7 @@ record CaseProjectionWriter(Sql sql) {
    * overwrites it whenever it projects the case, which it may do without a new entry. Raise it to
    * have every case projected again.
    */
-  static final String WRITTEN_WHOLE = "x'0000000000000002'";
+  static final String WRITTEN_WHOLE = "x'0000000000000003'";
 
   // The bits of "rewritten". The first is always set, because the driver reports no key for zero.
   private static final int CASE_ROW = 1;
