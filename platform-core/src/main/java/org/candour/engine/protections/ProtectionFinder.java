@@ -18,8 +18,6 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.ProtectionEvent.Decision;
-import org.candour.domain.journal.ProtectionEvent.ProtectionReviewed;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
@@ -101,7 +99,7 @@ public final class ProtectionFinder {
 
   private void set(ProtectionKey key, KnownEntry known, JournalEvent end) {
     JournalEntry earlier = setBy.get(key);
-    if (earlier == null || (isByService(earlier) && isOwnAct(known.entry()))) {
+    if (earlier == null || (isByService(earlier) && isOwnAct(key, known.entry()))) {
       setBy.put(key, known.entry());
     }
     lifting.put(key, List.of(end));
@@ -111,16 +109,16 @@ public final class ProtectionFinder {
     return entry.metadata().by().equals(Actor.SERVICE);
   }
 
-  /** Lifting one protection may restate another, which does not make it that person's own. */
-  private boolean isOwnAct(JournalEntry entry) {
+  /** Restating a copied mark or hidden address, as a saved form does, leaves it a copy. */
+  private boolean isOwnAct(ProtectionKey key, JournalEntry entry) {
     return !isByService(entry)
-        && journal
-            .find(entry.sequence() - 1)
-            .filter(
-                before ->
-                    before.event() instanceof ProtectionReviewed reviewed
-                        && reviewed.decision() == Decision.LIFT)
-            .isEmpty();
+        && PersonMarks.DETAILS.stream()
+            .filter(detail -> PersonMarks.key(detail, key.id()).equals(key))
+            .allMatch(detail -> marksAfter(entry, key.id()).isOriginal(detail));
+  }
+
+  private PersonMarks marksAfter(JournalEntry entry, String member) {
+    return new PersonMarks(Journal.of(journal.subList(0, (int) entry.sequence())), member);
   }
 
   private void readRestriction(KnownEntry known, ReturnRestricted restriction) {
