@@ -76,17 +76,33 @@ public final class ProtectionHistory {
     return allowed(protection).contains(RestrictedWords.normalise(phrase));
   }
 
-  /** Returns the normalised phrases allowed since the protection was last lifted. */
+  /**
+   * Returns the normalised phrases allowed since the protection was last lifted or gained a source.
+   * A further source is a second protection, about which nobody has decided.
+   */
   Set<String> allowed(ProtectionKey protection) {
     return sameRow(protection).stream()
         .flatMap(
             key -> {
-              long lifted = sequenceOf(key, Decision.LIFT);
-              return decisions(key, Decision.ALLOW).filter(entry -> entry.sequence() > lifted);
+              long since = Math.max(sequenceOf(key, Decision.LIFT), lastCarried(key));
+              return decisions(key, Decision.ALLOW).filter(entry -> entry.sequence() > since);
             })
         .map(entry -> RestrictedWords.normalise(entry.event().textOf(ProtectionReviewed.PHRASE)))
         .filter(phrase -> !phrase.isBlank())
         .collect(Collectors.toSet());
+  }
+
+  /** An address may be hidden only because a mark or warning was copied. */
+  private long lastCarried(ProtectionKey protection) {
+    Stream<ProtectionKey> causes =
+        protection.type() == ProtectionKey.Type.ADDRESS
+            ? PersonMarks.DETAILS.stream().map(detail -> PersonMarks.key(detail, protection.id()))
+            : Stream.of(protection);
+    return causes
+        .flatMap(key -> carriedSince(key, 0))
+        .mapToLong(JournalEntry::sequence)
+        .max()
+        .orElse(0);
   }
 
   boolean allowsAny() {

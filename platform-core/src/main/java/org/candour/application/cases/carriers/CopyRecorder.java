@@ -15,7 +15,7 @@ import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 
 /** Writes copied protections and their sources, in the service's name. It never withdraws one. */
-record CopyRecorder(ReferralSource in) {
+public record CopyRecorder(ReferralSource in) {
   Journal journalOf(String caseId) {
     return in.data().journal(JournalSubject.ofCase(caseId), caseId).entries();
   }
@@ -24,7 +24,7 @@ record CopyRecorder(ReferralSource in) {
    * Appends copies, and returns whether there were any. While an earlier release is serving, a copy
    * takes effect without its source.
    */
-  boolean append(String caseId, List<JournalEvent> wanted) {
+  public boolean append(String caseId, List<JournalEvent> wanted) {
     List<JournalEvent> events =
         wanted.stream()
             .filter(event -> !RollingUpgrade.refuses(event.getClass(), in.tx()))
@@ -44,6 +44,9 @@ record CopyRecorder(ReferralSource in) {
     RestrictedContent restricted = RestrictedContent.in(journalOf(caseId));
     if (!restricted.words().equals(RestrictedContent.in(before).words())) {
       new SentReportProtector(in.partnership(), in.tx(), in.data(), now).follow(caseId, restricted);
+    }
+    if (events.stream().anyMatch(ProtectionCarried.class::isInstance)) {
+      new AllowedPhraseCarrier(in).follow(caseId);
     }
     return true;
   }

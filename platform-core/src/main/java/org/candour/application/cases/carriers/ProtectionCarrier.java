@@ -34,6 +34,7 @@ public record ProtectionCarrier(ReferralSource in) {
         .anyMatch(event -> ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event)))) {
       added |= new MarkCarrier(in).follow(caseId, before, after);
       added |= new UnsafeAddressCarrier(in).follow(caseId, before, after);
+      added |= new AllowedPhraseCarrier(in).follow(caseId);
     }
     return added;
   }

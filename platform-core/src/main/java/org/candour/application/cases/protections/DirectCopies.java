@@ -5,19 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.candour.application.common.request.PartnershipData;
+import org.candour.application.cases.carriers.CopyRecorder;
+import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
-import org.candour.application.records.copies.SentReportProtector;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.engine.protections.CaseProtection;
 import org.candour.engine.protections.CaseProtections;
-import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.validation.Journal;
 
 /** Finds the copies that were made straight from a case, without checking access to their cases. */
 record DirectCopies(RequestContext request) {
@@ -31,7 +30,10 @@ record DirectCopies(RequestContext request) {
         request
             .repository(DisclosureRepository.class)
             .marked(request.partnership(), CaseAccessProjection.copiedFrom(caseId))) {
-      cases.put(row, CaseProtections.in(request.load(row.id()).caseFile().journal()));
+      Journal journal = request.load(row.id()).caseFile().journal();
+      if (RetentionStatus.ended(journal).isEmpty()) {
+        cases.put(row, CaseProtections.in(journal));
+      }
     }
     return key -> {
       List<Copy> copies = new ArrayList<>();
@@ -46,16 +48,6 @@ record DirectCopies(RequestContext request) {
 
   /** Records something in a copy's case, in the service's name. */
   void append(Copy copy, JournalEvent event) {
-    String id = copy.row().id();
-    JournalSubject subject = JournalSubject.ofCase(id);
-    PartnershipData data = request.data();
-    ServiceEntries entries =
-        new ServiceEntries(request.partnership(), request.tx(), data, request.now());
-    entries.append(subject, id, data.journal(subject, id), List.of(event));
-    data.cases().markChanged(id);
-    PartnershipData.StoredJournal journal = data.journal(subject, id);
-    entries.reproject(id, journal);
-    new SentReportProtector(request.partnership(), request.tx(), data, request.now())
-        .follow(id, RestrictedContent.in(journal.entries()));
+    new CopyRecorder(ReferralSource.of(request)).append(copy.row().id(), List.of(event));
   }
 }

@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.carriers.AllowedPhraseCarrier;
 import org.candour.application.common.command.ProtectionCommand;
+import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.RequestContext.OpenedCase;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProtectionEvent.Decision;
-import org.candour.domain.journal.ProtectionEvent.Origin;
 import org.candour.domain.journal.ProtectionEvent.ProtectionReviewed;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.engine.protections.CaseProtection;
 import org.candour.engine.protections.CaseProtections;
-import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.WithheldPhrase;
 
 /** Records a decision about a protection, in its own case and in those of its copies. */
@@ -118,51 +118,15 @@ record ProtectionCommandHandler(CommandContext context, OpenedCase opened) {
         .anyMatch(other -> withheld(protections, other, command.phrase()).isPresent())) {
       notes.add("Another protection in this case still withholds these words.");
     }
-    if (!allowInCopies(opened.row().id(), key, command.phrase())) {
+    AllowedPhraseCarrier carrier = new AllowedPhraseCarrier(ReferralSource.of(context.request()));
+    copiesOf(key).stream().map(copy -> copy.row().id()).distinct().forEach(carrier::follow);
+    if (copiesOf(key).stream()
+        .anyMatch(
+            copy ->
+                withheld(copy.protections(), copy.protection(), command.phrase()).isPresent())) {
       notes.add("Another case still withholds these words, because its copy has a second source.");
     }
     return notes;
-  }
-
-  /**
-   * Allows a phrase in each copy that withholds it, in that case's own words, and returns whether
-   * none is left. A copy with several sources waits until each of them has allowed the phrase.
-   */
-  private boolean allowInCopies(String caseId, ProtectionKey key, String words) {
-    DirectCopies copies = new DirectCopies(context.request());
-    boolean everywhere = true;
-    for (DirectCopies.Copy copy : copies.from(caseId).apply(key)) {
-      Optional<WithheldPhrase> phrase = withheld(copy.protections(), copy.protection(), words);
-      if (phrase.isPresent() && phrase.get().canAllow() && everySourceAllows(copy, words)) {
-        ProtectionKey copied = copy.protection().key();
-        copies.append(
-            copy,
-            new ProtectionReviewed(
-                copied,
-                Decision.ALLOW,
-                Map.of(ProtectionReviewed.PHRASE, text(phrase.get().text()))));
-        everywhere &= allowInCopies(copy.row().id(), copied, words);
-      } else if (phrase.isPresent()) {
-        everywhere = false;
-      }
-    }
-    return everywhere;
-  }
-
-  private boolean everySourceAllows(DirectCopies.Copy copy, String words) {
-    return copy.protections().sourcesOf(copy.protection()).stream()
-        .allMatch(
-            carried ->
-                carried.source().origin() == Origin.CASE
-                    && context
-                        .request()
-                        .caseById(carried.source().id())
-                        .map(row -> ProtectionHistory.of(context.load(row).caseFile().journal()))
-                        .filter(
-                            source ->
-                                source.allows(
-                                    CaseProtections.original(copy.protection(), carried), words))
-                        .isPresent());
   }
 
   private static Optional<WithheldPhrase> withheld(
