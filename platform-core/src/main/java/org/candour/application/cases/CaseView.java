@@ -258,6 +258,28 @@ public record CaseView(
         tag);
   }
 
+  /**
+   * Returns the case with people called by other names, such as those that a paper was signed in.
+   */
+  public CaseView withNames(Map<String, String> other) {
+    return new CaseView(
+        caller,
+        id,
+        reference,
+        title,
+        framework,
+        frameworks,
+        assessment,
+        history,
+        meetings,
+        other,
+        papers,
+        family,
+        restrictions,
+        permissions,
+        tag);
+  }
+
   /** Returns the date the case was erased at the end of its retention period, if it was. */
   public Optional<LocalDate> erased() {
     return history.stream()

@@ -46,6 +46,7 @@ import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.MeetingReader;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.people.Directory;
+import org.candour.engine.people.FormerNames;
 import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.PersonAccounts;
 import org.candour.engine.validation.Authority;
@@ -415,6 +416,24 @@ public final class PartnershipData {
       names = Optional.of(ReferenceDataCache.names(partnershipId, tx));
     }
     return names.get();
+  }
+
+  /**
+   * Like {@link #names}, as they were at a moment, for a paper that was signed, sent or confirmed
+   * then. An erased name stays erased.
+   */
+  public Map<String, String> namesAt(Instant moment) {
+    JournalSubject subject = JournalSubject.ofPartnership(partnershipId.value());
+    String id = Ids.ofPartnership(partnershipId);
+    StoredJournal sealed =
+        referenceDataCache.sharedJournals().load(partnershipId, subject, id, tx.journals());
+    if (!FormerNames.mayExist(sealed.entries(), moment)) {
+      return names();
+    }
+    Map<String, String> then = new HashMap<>(names());
+    FormerNames.at(moment, withPersonalValues(sealed, id).entries())
+        .forEach((person, name) -> then.replace(person.value(), name));
+    return Map.copyOf(then);
   }
 
   /** Returns the name, or the id of someone who has none, such as the operator. */
