@@ -18,6 +18,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
@@ -26,6 +27,7 @@ import org.candour.engine.meetings.MeetingStatus;
  * A meeting as shown to a user.
  *
  * @param caller the viewer, with their roles in the partnership
+ * @param order the order and numbers of the whole agenda, which {@code AgendaLine} lists
  * @param seats the seats of the body
  * @param maySit the people who may be marked present, with their possible seats and their agency
  * @param agenda the framework's agenda items, other than cases
@@ -38,6 +40,7 @@ public record MeetingView(
     Caller caller,
     Framework framework,
     MeetingStatus status,
+    AgendaOrder order,
     List<Seat> seats,
     List<Candidate> maySit,
     CaseItems caseItems,

@@ -48,7 +48,9 @@ import org.candour.engine.ScheduleEngine;
 import org.candour.engine.access.BodyVisibility;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessSitting;
 import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.Invitees.Invitee;
@@ -71,20 +73,14 @@ record MeetingViewBuilder(RequestContext request) {
   /** Returns the meeting with only the items visible to the caller. */
   Optional<MeetingView> of(String body, String meeting, PartnershipData.StoredJournal journal) {
     BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
-    Optional<MeetingStatus> whole = Engine.assess(bodyFile, meeting, request.now());
-    boolean files = whole.filter(meetingStatus -> seesFiles(meetingStatus, bodyFile)).isPresent();
-    List<Invitee> expected =
-        whole.map(meetingStatus -> expected(meetingStatus, bodyFile)).orElse(List.of());
-    return whole
-        .map(status -> status.only(new AgendaItemVisibility(request).items(status)))
-        .map(status -> status.withholding(unseen(status, bodyFile)))
+    return Engine.assess(bodyFile, meeting, request.now())
         .flatMap(
-            status ->
+            whole ->
                 request
                     .data()
                     .history()
-                    .on(status.startsAt().day())
-                    .map(f -> of(f, status, bodyFile, journal, files, expected)));
+                    .on(whole.startsAt().day())
+                    .map(framework -> of(framework, whole, bodyFile, journal)));
   }
 
   /**
@@ -159,11 +155,14 @@ record MeetingViewBuilder(RequestContext request) {
 
   private MeetingView of(
       Framework framework,
-      MeetingStatus status,
+      MeetingStatus whole,
       BodyFile bodyFile,
-      PartnershipData.StoredJournal journal,
-      boolean files,
-      List<Invitee> expected) {
+      PartnershipData.StoredJournal journal) {
+    boolean files = seesFiles(whole, bodyFile);
+    List<Invitee> expected = expected(whole, bodyFile);
+    AgendaOrder order = AgendaOrder.of(BusinessAgenda.of(bodyFile), whole);
+    MeetingStatus visible = whole.only(new AgendaItemVisibility(request).items(whole));
+    MeetingStatus status = visible.withholding(unseen(visible, bodyFile)).inOrder(order);
     Body body = framework.body(status.body()).orElseThrow();
     Map<String, String> names = request.data().names();
     Map<String, MeetingView.CaseLabel> labels = labels(status, bodyFile, expected);
@@ -176,6 +175,7 @@ record MeetingViewBuilder(RequestContext request) {
         request.caller(),
         framework,
         status,
+        order,
         body.seats(),
         candidates(framework, body, status, bodyFile, names),
         new MeetingView.CaseItems(

@@ -48,6 +48,11 @@ public record MeetingStatus(
     return with(items.stream().filter(i -> itemIds.contains(i.item())).toList());
   }
 
+  /** Returns a copy with its items in the agenda's order. */
+  public MeetingStatus inOrder(AgendaOrder order) {
+    return with(order.sorted(items, ItemStanding::item));
+  }
+
   private MeetingStatus with(List<ItemStanding> shown) {
     return new MeetingStatus(
         body, bodyName, meeting, startsAt, mode, cancelled, present, left, chair, shown);

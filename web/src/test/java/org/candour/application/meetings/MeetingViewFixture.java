@@ -10,6 +10,7 @@ import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Seat;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.quorum.QuorumVerdict;
+import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.web.RecordCopy;
@@ -30,6 +31,7 @@ public final class MeetingViewFixture {
         caller,
         caller.framework(),
         status,
+        new AgendaOrder(List.of()),
         seats,
         maySit,
         new MeetingView.CaseItems(Map.of(), Map.of(), Map.of(), Map.of()),
