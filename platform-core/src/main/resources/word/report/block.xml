@@ -27,6 +27,8 @@
 #set($runIn = $passage.items().get($foreach.index))
 <w:p><w:pPr>#flow('ListParagraph' false '')<w:numPr><w:ilvl w:val="0"/><w:numId w:val="$item.numbering()"/></w:numPr></w:pPr>#run($runIn.bold() true)#run($runIn.rest() false)</w:p>
 #end
+#elseif($kind == 'Labelled' || $kind == 'Facts')
+#foreach($text in $report.texts($passage))#paragraph('Normal' false '' $text)#end
 #elseif($kind == 'StatusTable')
 #parse('word/report/status-table.xml')
 #elseif($kind == 'Answer')

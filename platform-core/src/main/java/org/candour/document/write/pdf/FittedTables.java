@@ -16,10 +16,19 @@ public final class FittedTables {
   public static List<Passage> in(List<Passage> passages) {
     List<Passage> fitted = new ArrayList<>();
     for (Passage passage : passages) {
-      if (passage instanceof Passage.Table table) {
+      if (passage instanceof Passage.Table table && table.layout().columns().isEmpty()) {
         addPieces(table, fitted);
       } else if (passage instanceof Passage.Panel panel) {
         fitted.add(new Passage.Panel(panel.title(), panel.detail(), in(panel.passages())));
+      } else if (passage instanceof Passage.Labelled labelled) {
+        List<Passage.Labelled.Row> rows =
+            labelled.rows().stream()
+                .map(
+                    row ->
+                        new Passage.Labelled.Row(
+                            row.label(), row.bold(), row.note(), in(row.passages())))
+                .toList();
+        fitted.add(new Passage.Labelled(labelled.heading(), labelled.detail(), rows));
       } else {
         fitted.add(passage);
       }

@@ -41,8 +41,93 @@ public sealed interface Passage {
   /** A paragraph whose first words are bold. Any space or comma between them is in {@code rest}. */
   record RunIn(String bold, String rest) implements Passage {}
 
-  /** The finding that opens a paper, in bold, and a line that qualifies it, which may be empty. */
+  /**
+   * The large sentence that opens a paper or its summary, in bold, and a line that qualifies it,
+   * which may be empty: "Sam Lee, aged 4, was seriously harmed." and "The incident was on …".
+   */
   record Verdict(String text, String detail) implements Passage {}
+
+  /**
+   * What was decided, in large navy type. The decision panel is a {@link Panel} of {@link Labelled}
+   * rows, the first of which starts with this.
+   */
+  record Outcome(String text) implements Passage {}
+
+  /** A paragraph in red: overdue, missing or not quorate. Its words must say so too. */
+  record Urgent(String text) implements Passage {}
+
+  /** A paragraph below a rule, at the end of a paper, such as who confirmed the minutes. */
+  record Closing(String text) implements Passage {}
+
+  /**
+   * Rows with who said it, or what was asked, in the margin. A long row may cross a page.
+   *
+   * @param heading for an agency's return: its name, which is repeated on each page above a wider
+   *     margin; otherwise empty
+   * @param detail small print beside the heading, such as a date
+   */
+  record Labelled(String heading, String detail, List<Row> rows) implements Passage {
+    public Labelled {
+      rows = List.copyOf(rows);
+    }
+
+    public Labelled(List<Row> rows) {
+      this("", "", rows);
+    }
+
+    /**
+     * One row. Its label or its note may be empty.
+     *
+     * @param bold true for a name or a fixed label, and false for a question
+     * @param note small print below the label, such as "Referral, as at 4 Jan 2027"
+     */
+    public record Row(String label, boolean bold, String note, List<Passage> passages) {
+      public Row {
+        passages = List.copyOf(passages);
+      }
+
+      /** A row under a name or a fixed label, in bold. */
+      public static Row named(String label, Passage... passages) {
+        return new Row(label, true, "", List.of(passages));
+      }
+
+      /** A row under a question, in plain type. */
+      public static Row asked(String question, Passage... passages) {
+        return new Row(question, false, "", List.of(passages));
+      }
+
+      public Row withNote(String below) {
+        return new Row(label, bold, below, passages);
+      }
+
+      /** Whether it starts with an outcome, to whose larger type its label is lowered. */
+      public boolean isMain() {
+        return !passages.isEmpty() && passages.get(0) instanceof Outcome;
+      }
+    }
+  }
+
+  /** Short answers, four to a row, each below its label. */
+  record Facts(List<Fact> facts) implements Passage {
+    static final int PER_ROW = 4;
+
+    public Facts {
+      facts = List.copyOf(facts);
+    }
+
+    public List<List<Fact>> rows() {
+      return IntStream.iterate(0, from -> from < facts.size(), from -> from + PER_ROW)
+          .mapToObj(from -> facts.subList(from, Math.min(from + PER_ROW, facts.size())))
+          .toList();
+    }
+
+    /** Such as "Date of birth" and "14 Oct 2026". A subject's name is {@code bold}. */
+    public record Fact(String label, String value, boolean bold) {
+      public Fact(String label, String value) {
+        this(label, value, false);
+      }
+    }
+  }
 
   /** Small print below a rule, at the end of a paper. */
   record ClosingNote(RunIn text) implements Passage {}
@@ -125,8 +210,15 @@ public sealed interface Passage {
     public record Figure(String value, String caption) {}
   }
 
-  /** A shaded box of paragraphs and lists. Its title, and the detail beside that, may be empty. */
+  /**
+   * A shaded box for what must not be missed. Its title, and the detail beside that, may be empty.
+   */
   record Panel(String title, String detail, List<Passage> passages) implements Passage {
+    /** Returns a panel of labelled rows, such as the decision that opens a report. */
+    public static Panel of(List<Labelled.Row> rows) {
+      return new Panel("", "", List.of(new Labelled(rows)));
+    }
+
     public Panel {
       passages = List.copyOf(passages);
     }
@@ -225,8 +317,16 @@ public sealed interface Passage {
 
   /**
    * A table, whose last row is a total if it is {@code totalled}. Each row has its own page number.
+   * Use {@link #of} for notes in cells, marked rows and chosen widths.
+   *
+   * @param rows all the words of each cell, including its note
    */
-  record Table(String name, List<String> heads, List<List<String>> rows, boolean totalled)
+  record Table(
+      String name,
+      List<String> heads,
+      List<List<String>> rows,
+      boolean totalled,
+      TableLayout layout)
       implements Passage {
     private static final Pattern NUMBER =
         Pattern.compile(
@@ -237,6 +337,56 @@ public sealed interface Passage {
 
     public Table(String name, List<String> heads, List<List<String>> rows) {
       this(name, heads, rows, false);
+    }
+
+    public Table(String name, List<String> heads, List<List<String>> rows, boolean totalled) {
+      this(name, heads, rows, totalled, TableLayout.AUTOMATIC);
+    }
+
+    /** Returns a table such as a chronology, an agenda or the points considered. */
+    public static Table of(
+        String name, List<TableLayout.Column> columns, List<TableLayout.Row> rows) {
+      return new Table(
+          name,
+          columns.stream().map(TableLayout.Column::head).toList(),
+          rows.stream().map(TableLayout.Row::texts).toList(),
+          false,
+          new TableLayout(columns, rows));
+    }
+
+    /** Returns the columns as they were chosen, or else as their contents need. */
+    public List<TableLayout.Column> columns() {
+      if (!layout.columns().isEmpty()) {
+        return layout.columns();
+      }
+      List<Integer> widths = ColumnWidths.inReport(this);
+      List<Boolean> numeric = numericColumns();
+      return IntStream.range(0, heads.size())
+          .mapToObj(i -> new TableLayout.Column(heads.get(i), widths.get(i), numeric.get(i)))
+          .toList();
+    }
+
+    /** Returns a row as it is set, with a cell for every column. */
+    public TableLayout.Row row(int index) {
+      TableLayout.Row chosen =
+          layout.rows().isEmpty() ? TableLayout.Row.of() : layout.rows().get(index);
+      return new TableLayout.Row(
+          chosen.kind(),
+          IntStream.range(0, heads.size())
+              .mapToObj(
+                  i ->
+                      i < chosen.cells().size()
+                          ? chosen.cells().get(i)
+                          : TableLayout.Cell.of(cell(index, i)))
+              .toList());
+    }
+
+    public boolean hasGroups() {
+      return layout.rows().stream().anyMatch(TableLayout.Row::opensGroup);
+    }
+
+    public boolean hasMarkedRows() {
+      return layout.rows().stream().anyMatch(TableLayout.Row::isMarked);
     }
 
     public Table {

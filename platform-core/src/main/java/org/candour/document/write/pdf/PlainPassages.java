@@ -25,6 +25,27 @@ public final class PlainPassages {
     if (passage instanceof Passage.Note note) {
       return words(note.text());
     }
+    if (passage instanceof Passage.Outcome outcome) {
+      return words(outcome.text());
+    }
+    if (passage instanceof Passage.Urgent urgent) {
+      return words(urgent.text());
+    }
+    if (passage instanceof Passage.Closing closing) {
+      return words(closing.text());
+    }
+    if (passage instanceof Passage.Labelled labelled) {
+      Stream<Passage> heading =
+          labelled.heading().isEmpty()
+              ? Stream.empty()
+              : Stream.of(new Passage.Subheading(labelled.heading()));
+      return Stream.concat(
+          Stream.concat(heading, words(labelled.detail())),
+          labelled.rows().stream().flatMap(PlainPassages::row));
+    }
+    if (passage instanceof Passage.Facts facts) {
+      return facts.facts().stream().map(fact -> new Passage.Answer(fact.label(), fact.value()));
+    }
     if (passage instanceof Passage.RunIn runIn) {
       return words(runIn.bold() + runIn.rest());
     }
@@ -65,6 +86,23 @@ public final class PlainPassages {
           : Stream.of(new Passage.Table(chart.name(), List.of(chart.name(), "Number"), rows));
     }
     return passage instanceof Passage.Contents ? Stream.empty() : Stream.of(passage);
+  }
+
+  /** The label and its note become a question, which the row's first paragraph answers. */
+  private static Stream<Passage> row(Passage.Labelled.Row row) {
+    String note = row.note().replace("\n", "; ");
+    String label =
+        row.label().isEmpty() || note.isEmpty()
+            ? row.label() + note
+            : row.label() + " (" + note + ")";
+    List<Passage> content = of(row.passages());
+    if (label.isEmpty()) {
+      return content.stream();
+    }
+    return !content.isEmpty() && content.get(0) instanceof Passage.Words first
+        ? Stream.concat(
+            Stream.of(new Passage.Answer(label, first.text())), content.stream().skip(1))
+        : Stream.concat(Stream.of(new Passage.Subheading(label)), content.stream());
   }
 
   private static Stream<Passage> words(String text) {

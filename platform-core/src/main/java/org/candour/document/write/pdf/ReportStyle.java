@@ -18,11 +18,38 @@ import java.util.Optional;
  * @param subtitle follows the title, such as the period covered; may be empty
  * @param footer shown beside the number of each page
  * @param cover without one, the title heads the first page and chapters run on
- * @param header shown beside the marking on each page of a briefing; otherwise empty
+ * @param header shown beside the marking, on every page that does not name its sender
+ * @param draft shown with the marking on every page, such as "Draft: not signed off"; or empty
  */
-public record ReportStyle(String subtitle, String footer, Optional<Cover> cover, String header) {
+public record ReportStyle(
+    Kind kind, String subtitle, String footer, Optional<Cover> cover, String header, String draft) {
+  /** How the text is set. */
+  public enum Kind {
+    /** Text has the width of the page. */
+    FULL_WIDTH,
+    /** Text lines up with the answers in {@link Passage.Labelled} rows. */
+    MARGIN,
+    /** A short paper for a board, which has no letterhead. */
+    BRIEFING
+  }
+
   public ReportStyle(String subtitle, String footer, Optional<Cover> cover) {
-    this(subtitle, footer, cover, "");
+    this(Kind.FULL_WIDTH, subtitle, footer, cover, "", "");
+  }
+
+  /**
+   * A case's report or a meeting's minutes. It opens with the title block: the letterhead's name
+   * and contact line, the paper's title, and the subtitle. Every page has "Page n of m".
+   *
+   * @param header such as "Aldermere Safeguarding Partnership: rapid review report AL-2027-0005"
+   */
+  public static ReportStyle paper(String subtitle, String header) {
+    return new ReportStyle(Kind.MARGIN, subtitle, "", Optional.empty(), header, "");
+  }
+
+  /** Returns the style with these words, such as "Draft: not confirmed", in every page's header. */
+  public ReportStyle asDraft(String words) {
+    return new ReportStyle(kind, subtitle, footer, cover, header, words);
   }
 
   /**
@@ -30,11 +57,11 @@ public record ReportStyle(String subtitle, String footer, Optional<Cover> cover,
    * went well, and draw the other bars in red.
    */
   public static ReportStyle briefing(String header, String footer) {
-    return new ReportStyle("", footer, Optional.empty(), header);
+    return new ReportStyle(Kind.BRIEFING, "", footer, Optional.empty(), header, "");
   }
 
   public boolean isBriefing() {
-    return !header.isEmpty();
+    return kind == Kind.BRIEFING;
   }
 
   /**

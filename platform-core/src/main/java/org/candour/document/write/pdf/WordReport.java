@@ -104,6 +104,10 @@ public final class WordReport {
     return ColumnWidths.isDense(table) ? "TableSmall" : "TableText";
   }
 
+  public List<String> texts(Passage passage) {
+    return PlainPassages.texts(passage).toList();
+  }
+
   public List<String> lines(String text) {
     return DocxWriter.lines(text);
   }
