@@ -26,7 +26,12 @@ final class CaseListeners {
           new LearningProjector(),
           new AgendaProjector(),
           CaseListeners::protectSentReports,
-          LiftedSourceListener::follow,
+          (context, update) ->
+              LiftedSourceListener.follow(
+                  context,
+                  update.caseId(),
+                  update.derived().caseFile().journal(),
+                  update.appended()),
           CaseListeners::enqueueMail,
           (context, update) ->
               ReturnNotifier.enqueue(

@@ -19,12 +19,12 @@ import org.candour.engine.retention.RetentionStatus;
 import org.candour.engine.validation.Journal;
 
 /** Finds the copies that were made straight from a case, without checking access to their cases. */
-record DirectCopies(RequestContext request) {
+public record DirectCopies(RequestContext request) {
   /** One copy, with the protections of the case that holds it. */
-  record Copy(CaseRow row, CaseProtections protections, CaseProtection protection) {}
+  public record Copy(CaseRow row, CaseProtections protections, CaseProtection protection) {}
 
   /** Returns a lookup of the copies that are in force, which loads each of their cases once. */
-  Function<ProtectionKey, List<Copy>> from(String caseId) {
+  public Function<ProtectionKey, List<Copy>> from(String caseId) {
     Map<CaseRow, CaseProtections> cases = new LinkedHashMap<>();
     for (CaseRow row :
         request

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.application.cases.CaseUpdate;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.CommandContext;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProtectionEvent.Decision;
 import org.candour.domain.journal.ProtectionEvent.ProtectionReviewed;
 import org.candour.domain.journal.ProtectionKey;
@@ -21,13 +21,13 @@ import org.candour.engine.validation.Journal;
 public final class LiftedSourceListener {
   private LiftedSourceListener() {}
 
-  public static void follow(CommandContext context, CaseUpdate update) {
-    Journal after = update.derived().caseFile().journal();
-    if (ProtectionFinder.mayEnd(update.appended())) {
+  public static void follow(
+      CommandContext context, String caseId, Journal after, List<JournalEntry> appended) {
+    if (ProtectionFinder.mayEnd(appended)) {
       Set<ProtectionKey> ended =
-          keysIn(Journal.of(after.subList(0, after.size() - update.appended().size())));
+          keysIn(Journal.of(after.subList(0, after.size() - appended.size())));
       ended.removeAll(keysIn(after));
-      recheck(context, update.caseId(), ended);
+      recheck(context, caseId, ended);
     }
   }
 

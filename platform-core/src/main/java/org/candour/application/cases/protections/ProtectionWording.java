@@ -3,8 +3,8 @@ package org.candour.application.cases.protections;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.request.RequestContext.OpenedCase;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEvent;
@@ -13,6 +13,7 @@ import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -22,7 +23,7 @@ import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 
 /** Says whom or what each of a case's protections is about, and what it does. */
-record ProtectionWording(RequestContext request, OpenedCase opened) {
+record ProtectionWording(RequestContext request, CaseView view) {
 
   String subject(CaseProtection protection) {
     ProtectionKey key = protection.key();
@@ -64,19 +65,17 @@ record ProtectionWording(RequestContext request, OpenedCase opened) {
   }
 
   private String person(String member, JournalEvent setBy) {
-    Journal journal = opened.caseFile().journal();
+    Journal journal = Journal.of(view.history());
     Optional<String> name =
         Family.includingRemoved(journal)
-            .withFacts(opened.assessment().facts(), request.framework())
+            .withFacts(view.assessment().facts(), request.framework())
             .member(member)
             .map(FamilyMember::displayName);
     if (name.isPresent()) {
       boolean removed = Family.of(journal, Instant.MAX).member(member).isEmpty();
       return name.get() + (removed ? " (removed from the family)" : "");
     }
-    return opened
-        .caseFile()
-        .contacts()
+    return Contacts.of(journal, request.data().history().meanings())
         .person(member)
         .flatMap(contact -> contact.detail(ContactFields.NAME))
         .or(() -> Optional.of(setBy.textOf(FamilyFields.NAME)).filter(text -> !text.isBlank()))
@@ -84,7 +83,7 @@ record ProtectionWording(RequestContext request, OpenedCase opened) {
   }
 
   private String house(ProtectionKey key) {
-    return new WarnedAddresses(opened.caseFile().journal(), request.data().history().meanings())
+    return new WarnedAddresses(Journal.of(view.history()), request.data().history().meanings())
         .typed().entrySet().stream()
             .filter(address -> ProtectionKey.house(address.getKey()).equals(key))
             .map(Map.Entry::getValue)
@@ -95,7 +94,7 @@ record ProtectionWording(RequestContext request, OpenedCase opened) {
   private String question(ProtectionKey key, ReturnRestricted restriction) {
     return agency(restriction)
         + AgencyReturn.find(
-                opened.assessment(), restriction.review(), restriction.step(), restriction.agency())
+                view.assessment(), restriction.review(), restriction.step(), restriction.agency())
             .stream()
             .flatMap(owed -> owed.restrictableQuestions().stream())
             .filter(field -> ProtectionKey.restrictedAnswer(restriction, field.id()).equals(key))
@@ -106,9 +105,7 @@ record ProtectionWording(RequestContext request, OpenedCase opened) {
 
   private String file(ProtectionKey key, ReturnRestricted restriction) {
     return agency(restriction)
-        + opened
-            .caseFile()
-            .journal()
+        + Journal.of(view.history())
             .find(Long.parseLong(key.id()))
             .map(known -> known.event().displayTextOf(AttachedFile.NAME))
             .orElse("a file");

@@ -23,10 +23,8 @@ import org.candour.domain.journal.ProtectionEvent.Origin;
 import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.RetentionEvent;
-import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
 import org.candour.engine.protections.CaseProtection;
 import org.candour.engine.protections.CaseProtections;
-import org.candour.engine.protections.WithheldPhrase;
 import org.candour.engine.validation.Journal;
 
 /** Builds the view of a case's protections from that case, its sources and its direct copies. */
@@ -66,7 +64,7 @@ record ProtectionsViewBuilder(RequestContext request, OpenedCase opened) {
     }
     return new ProtectionsView.Row(
         protection.key(),
-        new ProtectionWording(request, opened).subject(protection),
+        new ProtectionWording(request, view).subject(protection),
         ProtectionWording.hidden(protection.key()),
         ProtectionWording.hiddenFrom(protection.key()),
         protection.isCopy()
@@ -83,20 +81,10 @@ record ProtectionsViewBuilder(RequestContext request, OpenedCase opened) {
         closed.size());
   }
 
-  /** A blind step can keep even the business unit from an entry, and so from its words. */
   private static List<ProtectionsView.Phrase> phrases(
       CaseProtections protections, CaseProtection protection, CaseView view) {
     Journal visible = Journal.of(view.history());
-    List<WithheldPhrase> phrases = protections.phrasesOf(protection);
-    if (protection.setBy().event() instanceof ReturnRestricted restriction
-        && view.unseen().stream()
-            .anyMatch(
-                step ->
-                    step.review().equals(restriction.review())
-                        && step.step().equals(restriction.step()))) {
-      return List.of();
-    }
-    return phrases.stream()
+    return protections.phrasesOf(protection).stream()
         .map(
             phrase ->
                 new ProtectionsView.Phrase(
