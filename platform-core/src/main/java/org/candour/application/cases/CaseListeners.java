@@ -1,7 +1,7 @@
 package org.candour.application.cases;
 
 import java.util.List;
-import org.candour.application.cases.protections.LiftedSourceListener;
+import org.candour.application.cases.carriers.LiftedSourceListener;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.meetings.agenda.AgendaRaiser;
 import org.candour.application.messaging.mail.AssignmentNotifier;

@@ -15,7 +15,7 @@ import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 
 /** Writes copied protections and their sources, in the service's name. It never withdraws one. */
-public record CopyRecorder(ReferralSource in) {
+record CopyRecorder(ReferralSource in) {
   Journal journalOf(String caseId) {
     return in.data().journal(JournalSubject.ofCase(caseId), caseId).entries();
   }
@@ -24,7 +24,7 @@ public record CopyRecorder(ReferralSource in) {
    * Appends copies, and returns whether there were any. While an earlier release is serving, a copy
    * takes effect without its source.
    */
-  public boolean append(String caseId, List<JournalEvent> wanted) {
+  boolean append(String caseId, List<JournalEvent> wanted) {
     List<JournalEvent> events =
         wanted.stream()
             .filter(event -> !RollingUpgrade.refuses(event.getClass(), in.tx()))

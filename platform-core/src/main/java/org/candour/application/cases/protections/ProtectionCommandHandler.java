@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.carriers.AllowedPhraseCarrier;
+import org.candour.application.cases.carriers.DirectCopies;
 import org.candour.application.common.command.ProtectionCommand;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.CommandContext;

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cases.carriers.DirectCopies;
 import org.candour.application.cases.protections.ProtectionsView.SourceState;
 import org.candour.application.common.referral.ReferralAccess;
 import org.candour.application.common.referral.UnacceptedReferral;

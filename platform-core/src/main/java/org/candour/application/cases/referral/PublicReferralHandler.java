@@ -8,7 +8,7 @@ import java.util.Set;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.carriers.ConflictCarrier;
-import org.candour.application.cases.protections.LiftedSourceListener;
+import org.candour.application.cases.carriers.LiftedSourceListener;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.referral.ReferralAccess;

@@ -1,4 +1,4 @@
-package org.candour.application.cases.protections;
+package org.candour.application.cases.carriers;
 
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,11 +1,10 @@
-package org.candour.application.cases.protections;
+package org.candour.application.cases.carriers;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.candour.application.cases.carriers.CopyRecorder;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseAccessProjection;
