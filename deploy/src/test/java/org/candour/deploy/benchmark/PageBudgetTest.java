@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.deploy.benchmark.BudgetPartnership.Cost;
 import org.candour.web.cases.CaseListController;
+import org.candour.web.cases.access.AccessController;
 import org.candour.web.cases.history.CaseHistoryController;
 import org.candour.web.cases.overview.CaseController;
 import org.candour.web.cases.steps.FactsController;
@@ -70,7 +71,8 @@ class PageBudgetTest {
     CASE(CaseController.class, ""),
     HISTORY(CaseHistoryController.class, ""),
     STEPS(CaseController.class, "steps"),
-    DETAILS(FactsController.class, "");
+    DETAILS(FactsController.class, ""),
+    ACCESS(AccessController.class, "");
 
     final Class<?> controller;
     final String path;
@@ -197,7 +199,8 @@ class PageBudgetTest {
     List<String> faults = new ArrayList<>();
     COSTS.forEach(
         (request, before) -> {
-          if (request.isFromProjections() || request.page() == Page.OVERVIEW) {
+          if (request.isFromProjections()
+              || Set.of(Page.OVERVIEW, Page.ACCESS).contains(request.page())) {
             Cost after = explained(request, "tenfold history");
             Check check = new Check(request, faults);
             if (request.isFromProjections()) {

@@ -4,7 +4,9 @@ import static org.candour.deploy.crawl.Role.DECIDER;
 import static org.candour.deploy.crawl.Role.SCRUTINEER;
 import static org.candour.deploy.crawl.Role.UNIT;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -24,6 +26,7 @@ record CanaryProtections(CanaryCase subject) {
 
   private static final String AGENCY = "hmp-woodhill";
   private static final String QUESTION = "what-is-known";
+  private static final String STOCK_PHRASE = "The enquiry is still open";
   private static final Set<Role> AUTHORS = EnumSet.of(UNIT, SCRUTINEER, DECIDER);
 
   /** These take only a name. */
@@ -58,7 +61,7 @@ record CanaryProtections(CanaryCase subject) {
   }
 
   private String address() {
-    return "4 " + marked(Canary.UNSAFE_ADDRESS) + " Lane";
+    return "4 " + marked(Canary.UNSAFE_ADDRESS) + " Street";
   }
 
   /** The search word is that of the role which reads every route. */
@@ -82,7 +85,7 @@ record CanaryProtections(CanaryCase subject) {
         step,
         AGENCY,
         QUESTION,
-        sentence(),
+        sentence() + " " + STOCK_PHRASE + ".",
         CanaryCase.day(0));
   }
 
@@ -99,5 +102,37 @@ record CanaryProtections(CanaryCase subject) {
             + " 'address': '%s', 'do-not-contact': true}}",
         address());
     CANARIES.forEach(subject.disclosures()::erased);
+    review();
+  }
+
+  /** Allows a stock phrase and lifts a mistaken mark, which must leave the others in force. */
+  private void review() {
+    subject.onCase(
+        UNIT,
+        "{'do': 'add-relative', 'details': {'name': 'Wyn Marsh-Quill', 'relationship': 'father',"
+            + " 'do-not-contact': true, 'hide-address': false}}");
+    String url = subject.caseUrl() + "/protections";
+    JsonNode rows = subject.get(UNIT, url).path("protections");
+    subject.post(
+        UNIT,
+        url + "/entries",
+        "{'do': 'lift', 'protection': '%s', 'reason': '$LIFT_REASON'}",
+        idOfRowWith("Wyn Marsh-Quill", rows));
+    subject.post(
+        UNIT,
+        url + "/entries",
+        "{'do': 'allow', 'protection': '%s', 'phrase': '%s', 'reason': '$ALLOW_REASON'}",
+        idOfRowWith(STOCK_PHRASE, rows),
+        STOCK_PHRASE);
+  }
+
+  private static String idOfRowWith(String words, JsonNode rows) {
+    return rows.valueStream()
+        .filter(
+            row -> row.toString().toLowerCase(Locale.ROOT).contains(words.toLowerCase(Locale.ROOT)))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("No protection has “" + words + "”: " + rows))
+        .path("id")
+        .asText();
   }
 }

@@ -42,6 +42,7 @@ record CanaryRoutes(CanaryCase subject) {
           "listReviewDocuments",
           "exportCase",
           "getAccess",
+          "getProtections",
           "getRetentionOfCase",
           "getPaper",
           "getReturn",

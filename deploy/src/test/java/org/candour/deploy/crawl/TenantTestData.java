@@ -379,6 +379,13 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         aCase + "/entries",
         "{'do': 'make-promise', 'member': 'relative-1', 'text': 'Ring back.', 'due': '2099-01-01'}");
     all.put("promise", "promise-1");
+    unit.post(
+        aCase + "/entries",
+        "{'do': 'add-relative', 'details': {'relationship': 'father', 'do-not-contact': true,"
+            + " 'hide-address': false}}");
+    all.put("protection", "do-not-contact:relative-2");
+    all.put("phrase", "A few words");
+    all.put("copies", file.path("reference").asText());
     all.put("{member}/record:step", ""); // a contact that belongs to no step
     all.put("remove-relative:member", "subject"); // refused, so that the relative remains
     all.put("getDeadlinesSheet:due", "all");

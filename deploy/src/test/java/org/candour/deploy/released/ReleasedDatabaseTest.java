@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.application.Casework;
@@ -51,6 +52,9 @@ class ReleasedDatabaseTest {
           "/api/partnerships/(?<partnership>[^/]+)/public-referrals/(?<referral>[^/]+)"
               + "/files/(?<file>[^/]+)");
 
+  /** A case with a carried conflict of interest, and one with a carried address. */
+  private static final Set<String> PROTECTED = Set.of("MK-2027-0010", "MK-2027-0013");
+
   @Test
   void opens_with_its_cases_files_and_signed_heads() throws Exception {
     Release release = Release.PREVIOUS;
@@ -79,6 +83,8 @@ class ReleasedDatabaseTest {
         verifyFile(file, open(casework, attachments, file));
       }
       verifyFrameworksAreUnchanged(store);
+      ReleasedProtectionsTest.assertNobodyReadsMore(
+          installation, "mk-together", PROTECTED::contains);
     }
   }
 

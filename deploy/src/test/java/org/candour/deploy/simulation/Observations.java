@@ -1,6 +1,7 @@
 package org.candour.deploy.simulation;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,10 @@ import org.candour.api.work.worklist.CaseTasksResponse;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyDocuments;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.files.OpenedFile;
 import org.candour.application.cases.letters.Addressee;
 import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.cases.returns.ReturnLocator;
@@ -106,6 +111,26 @@ final class Observations {
         .ofCase(user, reference)
         .ifPresent(export -> seen.put("export", unzipped(export.content().array())));
     return seen;
+  }
+
+  /** Returns the name and contents of each file in the case that the person can get. */
+  String files(TenantUser user, String reference) {
+    AttachmentService attachments = world.services().attachments();
+    AttachmentTarget target = new AttachmentTarget.InCase(reference);
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    try {
+      for (FileView file :
+          attachments.list(user, target).map(list -> list.files()).orElse(List.of())) {
+        text.writeBytes(file.name().getBytes(StandardCharsets.UTF_8));
+        Optional<OpenedFile> opened = attachments.open(user, target, file.id());
+        if (opened.isPresent()) {
+          opened.get().writeTo(text);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString(StandardCharsets.UTF_8);
   }
 
   /** Returns the words by which the person's search finds the case. */

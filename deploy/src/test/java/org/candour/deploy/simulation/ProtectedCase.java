@@ -62,7 +62,7 @@ final class ProtectedCase {
     this.world = world;
     this.words = words;
     manager = world.manager();
-    police = world.cast().user(world.cast().contacts(POLICE).get(0));
+    police = contactAt(world, POLICE);
     askedAgency = world.cast().contacts(ASKED).get(0);
     guest = world.cast().addContact(ASKED);
     informant = words.next();
@@ -73,25 +73,24 @@ final class ProtectedCase {
     answer = "The uncle's friend " + informant + " saw " + sister + " with " + child + ".";
     reference = refer(child);
     addFamily();
-    requestReturns();
+    requestReturns(world, reference);
     file =
         attach(
             police,
             new AttachmentTarget.InCase(
                 reference, Optional.of(new ReviewStepKey(REVIEW, STEP)), Optional.of(POLICE)));
     attach(manager, new AttachmentTarget.InCase(reference));
-    sendReturn();
-    admitGuest();
-    agreeAction();
+    sendReturn(world, reference, "Officers met " + words.next() + ". " + answer);
+    admit(world, guest, reference);
+    agreeAction(world, reference, action + " visits. " + answer);
+    saveAnalysis(world, reference, sister + " was at home. “" + answer + "”");
+  }
+
+  static void saveAnalysis(World world, String reference, String text) {
     ReportCommand quote =
         new ReportCommand.SaveReportSection(
-            REVIEW,
-            "analysis",
-            Optional.of(sister + " was at home. “" + answer + "”"),
-            0,
-            Map.of(),
-            false);
-    Attempts.submit(world.casework().reports()::execute, manager, reference, quote);
+            REVIEW, "analysis", Optional.of(text), 0, Map.of(), false);
+    Attempts.submit(world.casework().reports()::execute, world.manager(), reference, quote);
   }
 
   private String refer(String child) {
@@ -133,8 +132,18 @@ final class ProtectedCase {
     execute(new FamilyCommand.AddRelative(details));
   }
 
-  private void requestReturns() {
-    execute(
+  private static TenantUser contactAt(World world, String agency) {
+    return world.cast().user(world.cast().contacts(agency).get(0));
+  }
+
+  /** Asks the police and one other agency. */
+  static void requestReturns(World world, String reference) {
+    TenantUser manager = world.manager();
+    TenantUser police = contactAt(world, POLICE);
+    PersonId askedAgency = contactAt(world, ASKED).person();
+    world.execute(
+        manager,
+        reference,
         new ProgressCommand.DoStep(
             REVIEW,
             "threshold-agreement",
@@ -159,16 +168,16 @@ final class ProtectedCase {
     world.openCase(world.cast().user(askedAgency), reference);
   }
 
-  private void sendReturn() {
+  static void sendReturn(World world, String reference, String text) {
     ReturnCommand send =
         new ReturnCommand.SendReturn(
             REVIEW,
             STEP,
             POLICE,
             Optional.of("return"),
-            Map.of(QUESTION, new Value.Text("Officers met " + words.next() + ". " + answer)),
+            Map.of(QUESTION, new Value.Text(text)),
             Map.of());
-    Attempts.submit(world.casework().returns()::execute, police, reference, send);
+    Attempts.submit(world.casework().returns()::execute, contactAt(world, POLICE), reference, send);
   }
 
   private long attach(TenantUser user, AttachmentTarget target) {
@@ -183,24 +192,30 @@ final class ProtectedCase {
         .sequence();
   }
 
-  private void agreeAction() {
+  static void agreeAction(World world, String reference, String text) {
     var agreed =
         new ActionCommand.AgreeActions.Agreed(
-            action + " visits. " + answer,
+            text,
             ASKED,
-            Optional.of(askedAgency),
+            Optional.of(contactAt(world, ASKED).person()),
             world.clock().today().plusDays(3),
             Optional.of("Staff know."),
             Optional.empty());
-    execute(
+    world.execute(
+        world.manager(),
+        reference,
         new ActionCommand.AgreeActions(
             REVIEW, Optional.empty(), Optional.empty(), Optional.empty(), List.of(agreed)));
   }
 
-  private void admitGuest() {
+  static void admit(World world, PersonId guest, String reference) {
     TenantUser user = world.cast().user(guest);
     Attempts.submit(world.casework().access()::requestAccess, user, reference, "An audit.");
-    execute(new AccessCommand.GrantAccess(guest, world.clock().today().plusDays(30)));
+    Attempts.submit(
+        world.casework().access()::execute,
+        world.manager(),
+        reference,
+        new AccessCommand.GrantAccess(guest, world.clock().today().plusDays(30)));
     world.openCase(user, reference);
   }
 

@@ -18,6 +18,9 @@ import org.candour.application.records.erasure.StoredData;
 import org.candour.deploy.PreviousRelease;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.launch.TestScope;
+import org.candour.deploy.simulation.RelatedCases.Setting;
+import org.candour.deploy.simulation.RelatedCases.Sighting;
+import org.candour.deploy.simulation.Safeguard.Trial;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -32,6 +35,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Takes something away from a {@link ProtectedCase}, and compares each reader's every view and
@@ -40,6 +45,8 @@ import org.junit.jupiter.api.Test;
  * <p>The short suite removes the source of each protection, and the whole suite every item in turn.
  * No member of the family may get the restricted answer or the unsafe address in their redacted
  * copy.
+ *
+ * <p>That case has every protection at once, so {@link RelatedCases} then has each alone.
  */
 @Tag("simulation")
 @Tag("sampled")
@@ -50,6 +57,7 @@ class RemovalInvariantTest {
   private static InstallationFixture installation;
   private static World world;
   private static Observations observations;
+  private static Setting setting;
 
   private final List<String> revealed = new ArrayList<>();
   private ProtectedCase played;
@@ -59,7 +67,8 @@ class RemovalInvariantTest {
   static void open() throws Exception {
     installation = InstallationFixture.create();
     world = World.open(installation, new Policy("mk-together", false), 1);
-    observations = new Observations(world, installation);
+    setting = Setting.of(world, installation, false);
+    observations = setting.observations();
   }
 
   @AfterAll
@@ -156,6 +165,27 @@ class RemovalInvariantTest {
         .isZero();
     untouched.quoteInNote();
     assertThat(world.casework().partnerships().backfillProtections(partnership)).isOne();
+  }
+
+  @ParameterizedTest
+  @Tag("long")
+  @MethodSource("org.candour.deploy.simulation.Safeguard#trials")
+  void after_a_lone_protection_loses_its_source(Trial trial) {
+    RelatedCases cases = new RelatedCases(setting, trial.ground()).spread();
+    cases.set(trial.safeguard());
+    Set<Sighting> before = cases.read(trial.safeguard());
+
+    for (Removal removal : Removal.values()) {
+      removal.apply(world, cases);
+      Set<Sighting> after = cases.read(trial.safeguard());
+      after.stream()
+          .filter(sighting -> sighting.secret() == trial.safeguard().secret)
+          .filter(sighting -> !before.contains(sighting) && !trial.safeguard().permits(sighting))
+          .forEach(sighting -> revealed.add(removal + ": " + sighting));
+      before.addAll(after);
+    }
+
+    assertThat(revealed).isEmpty();
   }
 
   private void begin() {

@@ -39,7 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * export and the redacted copy must agree too. The test then opens a second review, whose pack must
  * have the referral.
  *
- * <p>By every route the uncle must read nothing, and the neighbour must keep his access.
+ * <p>By every route the uncle must read nothing, and the neighbour must keep his access. Once a
+ * case has the referral, the refuge is hidden in a stranger's case too, whichever came first.
  */
 @Tag("simulation")
 @Tag("invariant")
@@ -75,7 +76,7 @@ class RouteInvariantTest {
               "name check: mother", "search: sister", "subject access: mother", "case pack: sister")
           .contains("open to the neighbour")
           .doesNotContain("after erasure: subject")
-          .noneMatch(line -> line.contains("uncle"));
+          .noneMatch(line -> line.contains("uncle") || line.contains("housemate"));
       List<String> differences = new ArrayList<>();
       assertThat(expected).anyMatch(line -> line.startsWith("case pack: answer"));
       expected.stream()
@@ -118,7 +119,9 @@ class RouteInvariantTest {
       declareConflict(neighbour, referral.referNamesakes());
     }
     declareConflict(uncle, referral.halfSistersCase);
+    String earlierHousemate = referral.referHousemate();
     referral.send(route);
+    String laterHousemate = referral.referHousemate();
     Set<String> seen = new TreeSet<>();
     BiConsumer<String, Predicate<String>> look =
         (place, finds) ->
@@ -146,6 +149,10 @@ class RouteInvariantTest {
           Map<String, String> read = observations.of(manager.person(), reference);
           look.accept("case pack", read.get("pack review-1 1")::contains);
           look.accept("case second pack", read.get("pack review-2 1")::contains);
+          for (String housemate : List.of(earlierHousemate, laterHousemate)) {
+            String export = observations.of(manager.person(), housemate).get("export");
+            look.accept("case export of a housemate", export::contains);
+          }
           look.accept("case export", read.get("export")::contains);
           look.accept("case redacted copy", read.get("redacted copy")::contains);
         });

@@ -90,6 +90,13 @@ final class RoutedReferral {
     return refer(about(new Value.Text(word() + " " + word()), NAMESAKES));
   }
 
+  /** Opens a case about a stranger whose father lives at the mother's refuge. */
+  String referHousemate() {
+    Map<String, Value> father = new HashMap<>(named(word() + " " + word(), "father"));
+    father.put(FamilyFields.ADDRESS, new Value.Text(address("mother")));
+    return refer(about(new Value.Text(word() + " " + word()), List.of(father)));
+  }
+
   /** Returns the policy's type of review that another area leads, if it has one. */
   static Optional<ReviewType> ledElsewhere(World world) {
     return world.reviewTypes().stream().filter(ReviewType::isLedElsewhere).findFirst();
@@ -102,16 +109,7 @@ final class RoutedReferral {
       inCase = Optional.of(refer(referral));
       return;
     }
-    String reference =
-        Attempts.result(
-                world
-                    .services()
-                    .publicForm()
-                    .send(
-                        world.framework().partnership().value(),
-                        referral,
-                        ReferralFileStore.Uploads.of(List.of())))
-            .reference();
+    String reference = sendInPublic(world, referral);
     receipt = Optional.of(reference);
     switch (route) {
       // Whoever declines a referral may not also erase from it.
@@ -136,6 +134,19 @@ final class RoutedReferral {
       case ADDED_WITH_SUBJECTS -> add(halfSistersCase, Map.of(2, Family.SUBJECT));
       default -> {}
     }
+  }
+
+  /** Sends a referral through the public form, and returns its reference. */
+  static String sendInPublic(World world, ReferralCommand.Refer referral) {
+    return Attempts.result(
+            world
+                .services()
+                .publicForm()
+                .send(
+                    world.framework().partnership().value(),
+                    referral,
+                    ReferralFileStore.Uploads.of(List.of())))
+        .reference();
   }
 
   /**
@@ -186,6 +197,12 @@ final class RoutedReferral {
   }
 
   private ReferralCommand.Refer about(Value name, List<Map<String, Value>> relatives) {
+    return about(world, type, name, relatives);
+  }
+
+  static ReferralCommand.Refer about(
+      World world, ReviewType type, Value name, List<Map<String, Value>> relatives) {
+    String agency = new PublicReferralRules(world.framework()).agencies(type).get(0).id();
     Answers same = new Answers(new Dice(new Random(1)), world.clock().today());
     Map<String, Value> facts = new HashMap<>(same.facts(world.framework(), type));
     Map<String, Value> answers =
@@ -247,25 +264,31 @@ final class RoutedReferral {
   }
 
   private Map<String, Value> relative(String relationship, boolean unsafe) {
-    String address = "3 " + word() + " Lane";
-    details.put(relationship + "'s address", address);
     return Map.of(
         FamilyFields.NAME,
         name(relationship),
         FamilyFields.RELATIONSHIP,
         new Value.Choice(relationship),
         FamilyFields.ADDRESS,
-        new Value.Text(address),
+        new Value.Text(address(relationship)),
         FamilyFields.DO_NOT_CONTACT,
         new Value.YesNo(unsafe));
+  }
+
+  private String address(String whose) {
+    return details.computeIfAbsent(whose + "'s address", unused -> "3 " + word() + " Lane");
   }
 
   private Value name(String whose) {
     return new Value.Text(details.computeIfAbsent(whose, unused -> word() + " " + word()));
   }
 
-  /** {@link UniqueWords} are so alike that a search would take one for a misspelling of another. */
   private String word() {
+    return word(letters);
+  }
+
+  /** {@link UniqueWords} are so alike that a search would take one for a misspelling of another. */
+  static String word(Random letters) {
     return Sentence.capitalise(
         letters.ints(9, 'a', 'z').mapToObj(Character::toString).collect(Collectors.joining()));
   }

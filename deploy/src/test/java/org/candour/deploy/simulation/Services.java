@@ -65,6 +65,13 @@ record Services(
     deadlines.next(partnership, "").forEach(id -> deadlines.recalculate(partnership, id));
   }
 
+  /** Catches up with changed cases, as the hourly jobs do. */
+  void runBackfills(PartnershipId partnership) {
+    casework.partnerships().backfillCaseProjections(partnership);
+    casework.partnerships().refreshTasks(partnership);
+    casework.partnerships().backfillProtections(partnership);
+  }
+
   void finishBackgroundWork(PartnershipId partnership) {
     while (background.runNextBatch(partnership, "node")) {
       // until no work remains
