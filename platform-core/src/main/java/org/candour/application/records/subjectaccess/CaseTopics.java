@@ -182,6 +182,11 @@ final class CaseTopics {
     if (original.event() instanceof NoteEvent && referralNotes.contains(original.metadata())) {
       topics.add(Topic.unattributed("referral-note", "Referral stored as a note"));
     }
+    if (original.event() instanceof ProtectionEvent) {
+      long sequence = original.sequence();
+      topics.add(
+          Topic.warning(sequence + "-protection", "Decision on a protection", "entry " + sequence));
+    }
     if (original.event() instanceof ReturnEvent.ReturnRestricted
         || isRestrictedFile(original.sequence())) {
       topics.add(Topic.restricted(original.sequence()));

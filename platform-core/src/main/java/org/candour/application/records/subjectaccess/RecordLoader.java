@@ -73,7 +73,7 @@ record RecordLoader(RequestContext request) {
       if (entry.event() instanceof CaseLinkEvent) {
         continue; // the bundle's recipient cannot open the other case
       }
-      if (entry.event() instanceof ProtectionEvent) {
+      if (entry.event() instanceof ProtectionEvent && entry.event().answers().isEmpty()) {
         continue; // it holds nothing personal, and would reveal that there is a warning
       }
 
