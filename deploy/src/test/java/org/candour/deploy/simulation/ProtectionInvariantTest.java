@@ -258,6 +258,8 @@ class ProtectionInvariantTest {
     ProtectionKey key = cases.rows(Where.ORIGINAL).get(0).key();
     cases.review(Where.ORIGINAL, new ProtectionCommand.LiftProtection(key, reason, List.of()));
     assertThat(isFoundBySubjectAccess(reason)).isTrue();
+    assertThat(setting.observations().redactedCopy(cases.original, Optional.empty()).toString())
+        .doesNotContain(reason);
     PersonId guest = setting.people().get(Reader.GUEST);
     assertThat(setting.observations().of(guest, cases.original).toString()).doesNotContain(reason);
     List<Long> entries =
