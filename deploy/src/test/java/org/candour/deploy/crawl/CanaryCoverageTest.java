@@ -32,7 +32,7 @@ class CanaryCoverageTest {
           "appointment",
           "audit",
           "body",
-          "callback",
+          "webhook",
           "business",
           "standing",
           "subject",
