@@ -11,6 +11,7 @@ import java.time.format.TextStyle;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Converts between instants and dates in Europe/London, allowing for daylight saving. Each day ends
@@ -27,6 +28,8 @@ public final class LondonTime {
       Arrays.stream(Month.values())
           .map(month -> month.getDisplayName(TextStyle.FULL, Locale.UK))
           .toList();
+  private static final Pattern FULL_DATE =
+      Pattern.compile("(\\d \\p{Lu}\\p{Ll}{2})\\p{Ll}* (\\d{4})");
   private static final int NOON = 12;
   private static final int TWO_DIGITS = 10;
   private static final int FOUR_DIGITS = 1_000;
@@ -65,6 +68,16 @@ public final class LondonTime {
     return year >= FOUR_DIGITS && year < FIVE_DIGITS
         ? day.getDayOfMonth() + " " + MONTHS.get(day.getMonthValue() - 1) + " " + year
         : DAY.format(day);
+  }
+
+  /** Formats a date for a margin or a narrow column: 14 Jan 2026. */
+  public static String formatShort(LocalDate day) {
+    return shorten(format(day));
+  }
+
+  /** Abbreviates the month of each full date in text that this class has formatted. */
+  public static String shorten(String dates) {
+    return FULL_DATE.matcher(dates).replaceAll("$1 $2");
   }
 
   /** Formats a day, such as 24 December 2026, or a range of days. */

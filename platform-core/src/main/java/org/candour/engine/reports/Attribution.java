@@ -50,6 +50,10 @@ public record Attribution(String source, String date) {
         .orElse(new Attribution(source, NO_DATE));
   }
 
+  public boolean isDated() {
+    return !date.startsWith(NO_DATE);
+  }
+
   /** Returns the text followed by this attribution. */
   public String after(String text) {
     return text + " (Source: " + source + ", " + date + ")";

@@ -1,0 +1,44 @@
+package org.candour.application.cases.papers;
+
+import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * What one agency sent when it was asked for a return.
+ *
+ * @param agency its id
+ * @param day when it replied or, if it did not, when it was asked; empty if that is not recorded
+ * @param sequence the entry that holds its return
+ */
+public record AgencyReply(
+    String agency, String name, Kind kind, Optional<LocalDate> day, Optional<Long> sequence) {
+
+  /** The form that a reply took. */
+  public enum Kind {
+    ANSWERS,
+    ONLY_A_FILE,
+    NIL_RETURN,
+    NOTHING
+  }
+
+  /** Returns the note for the margin, such as "Return, 14 Jan 2027" or "Asked 4 Jan 2027". */
+  public String note() {
+    Optional<String> date = day.map(LondonTime::formatShort);
+    return switch (kind) {
+      case ANSWERS, ONLY_A_FILE -> "Return" + date.map(", "::concat).orElse("");
+      case NIL_RETURN -> date.orElse("");
+      case NOTHING -> date.map("Asked "::concat).orElse("");
+    };
+  }
+
+  /** Says what it had sent by a day, for a paper that quotes none of its words. */
+  public String sentence(LocalDate by) {
+    return switch (kind) {
+      case ANSWERS -> "Sent a return.";
+      case ONLY_A_FILE -> "Replied with a document, which is not reproduced here.";
+      case NIL_RETURN -> "Sent a nil return.";
+      case NOTHING -> "No return had been received by " + LondonTime.format(by) + ".";
+    };
+  }
+}
