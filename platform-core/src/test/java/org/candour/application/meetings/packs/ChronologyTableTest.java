@@ -29,12 +29,12 @@ class ChronologyTableTest {
   }
 
   @Test
-  void flags_a_long_gap_with_no_entries() {
+  void makes_no_finding_of_a_long_time_without_entries() {
     assertEquals(
-        List.of("", "", "Gap: no agency recorded anything in the previous 29 days."),
+        List.of("", "", ""),
         flags(
             line("2026-01-01", "Police"),
-            line("2026-01-30", "Police"), // a gap of 28 days
+            line("2026-01-30", "Police"),
             line("2026-03-01", "Police")));
   }
 
