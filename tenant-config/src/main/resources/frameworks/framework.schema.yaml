@@ -84,7 +84,7 @@ x-key-groups:
   added in 1 2: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation,
     done by opening]
   # The same for every release so far.
-  unreleased: []
+  unreleased: [summary]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -5377,6 +5377,11 @@ $defs:
         description: The id of the section that lists the chronology's key events. The default is the one that shows the agencies.
         $ref: '#/$defs/text'
         examples: [what-happened]
+      summary:
+        title: Which other answers go on page 1?
+        description: The ids of facts, and of questions that are asked up to the decision. Page 1 gives their answers in this order.
+        $ref: '#/$defs/texts'
+        examples: ['[abuse, national-review]']
       signed off by:
         title: Who signs it off?
         x-names: [posts, chairs]

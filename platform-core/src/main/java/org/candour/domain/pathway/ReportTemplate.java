@@ -15,6 +15,7 @@ import org.candour.domain.rule.Sentence;
  * @param sentAt the steps that record sending it
  * @param signer who signs it off; empty for the chair of the meeting that decided
  * @param keyEventsIn the section that the framework says lists the key events
+ * @param summary the ids of further facts and questions whose answers go on page 1, in order
  */
 public record ReportTemplate(
     String name,
@@ -25,11 +26,13 @@ public record ReportTemplate(
     List<String> sentAt,
     Optional<Owner> signer,
     Optional<String> keyEventsIn,
+    List<String> summary,
     List<Section> sections) {
 
   public ReportTemplate {
     decisions = List.copyOf(decisions);
     sentAt = List.copyOf(sentAt);
+    summary = List.copyOf(summary);
     sections = List.copyOf(sections);
   }
 

@@ -60,6 +60,7 @@ final class ReportCheck implements SemanticChecks.Check {
         id -> report.section(id).isPresent(),
         found.in("key events in"),
         "section of the report called");
+    unknown(report.summary(), answers::contains, found.in("summary"), question);
     for (ReportTemplate.Section section : report.sections()) {
       unknown(
           section.answers(),

@@ -136,6 +136,7 @@ public record ReviewParser(FrameworkParseContext context) {
         requiredIds(section, "sent at"),
         section.optionalText("signed off by").map(owners::owner),
         section.optionalString("key events in"),
+        section.strings("summary"),
         List.copyOf(section.subsections("sections", this::reportSection).values()));
   }
 

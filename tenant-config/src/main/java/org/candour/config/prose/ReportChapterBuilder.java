@@ -74,6 +74,12 @@ record ReportChapterBuilder(
                     .forKey("key events in")
                     .addStatement(
                         rule, "Key events", "They are listed under “" + section.name() + "”."));
+    if (!report.summary().isEmpty()) {
+      List<String> questions = report.summary().stream().map(this::question).toList();
+      clauses
+          .forKey("summary")
+          .addStatement(rule, "Summary", "Page 1 also answers " + Sentence.and(questions) + ".");
+    }
     clauses
         .forKey("sections")
         .addStatement(

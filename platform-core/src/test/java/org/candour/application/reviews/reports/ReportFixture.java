@@ -55,6 +55,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
             List.of("notice"),
             Optional.empty(),
             Optional.empty(),
+            List.of(),
             List.of(
                 section("details", List.of(ReportTemplate.Listing.CASE_DETAILS), List.of("abuse")),
                 section("family", List.of(ReportTemplate.Listing.FAMILY), List.of()),
