@@ -118,7 +118,7 @@ class ReleasedProtectionsTest {
         PreparedStatement query =
             connection.prepareStatement(
                 "select c.reference from open_task t join review_case c"
-                    + " on c.partnership = t.partnership and c.id = t.case_id"
+                    + " on c.partnership = t.partnership and c.id = t.subject"
                     + " where t.partnership = ? and t.step = ?")) {
       query.setString(1, MK.value());
       query.setString(2, ProtectionTask.STEP);

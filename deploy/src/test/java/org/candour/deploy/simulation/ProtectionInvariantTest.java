@@ -100,7 +100,8 @@ class ProtectionInvariantTest {
             before.stream()
                 .filter(sighting -> sighting.secret() != safeguard.secret)
                 .filter(sighting -> sighting.reader() != Reader.COLLEAGUE)
-                .filter(sighting -> !sighting.place().matches("family letter.*|pack.*"))
+                // The police's answer also gives the address, and a marked mother gets no letter.
+                .filter(sighting -> !sighting.place().matches("return .*|family letter.*|pack.*"))
                 .toList());
   }
 
