@@ -22,7 +22,6 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
-import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -115,19 +114,11 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
         .flatMap(report -> ReportStatus.of(review().review(), view.history()).response());
   }
 
-  /**
-   * A covering letter is from the chair who signed the report off; any other is from its writer.
-   */
+  /** A letter is from whoever sends it. Signing off a report is not signing a letter. */
   private String signature() {
-    return signOff()
-            .map(entry -> entry.metadata().by())
-            .map(
-                chair -> PersonNames.nameOf(view.names(), chair.person()) + "\n" + chair.capacity())
-            .orElseGet(
-                () ->
-                    view.caller().name()
-                        + "\n"
-                        + view.caller().capacities().stream().findFirst().orElse(""))
+    return view.caller().name()
+        + "\n"
+        + view.caller().capacities().stream().findFirst().orElse("")
         + "\nOn behalf of "
         + letterhead.organisation();
   }

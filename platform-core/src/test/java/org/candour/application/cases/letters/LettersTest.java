@@ -84,7 +84,8 @@ class LettersTest {
   }
 
   @Test
-  void covers_the_report_with_the_panels_address_and_reference_and_is_from_the_chair(TestStore db) {
+  void covers_the_report_with_the_panels_address_and_reference_and_is_from_its_sender(
+      TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     at.signOff();
 
@@ -97,7 +98,12 @@ class LettersTest {
 
     assertThat(String.join("\n", letter.addressBlock()))
         .contains("panel@example.org", "Your reference: A fall.");
-    assertThat(letter.passages()).hasSize(4).last().asString().contains("director");
+    assertThat(letter.passages())
+        .hasSize(4)
+        .last()
+        .asString()
+        .contains("manager")
+        .doesNotContain("director");
     assertThat(letter.marking()).doesNotContain("DRAFT");
   }
 
