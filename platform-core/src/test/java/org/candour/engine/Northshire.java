@@ -49,6 +49,8 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ReviewTypeFixture;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.StepGuard.After;
+import org.candour.domain.pathway.StepMailSettings;
 import org.candour.domain.quorum.EachOf;
 import org.candour.domain.quorum.QuorumNotSet;
 import org.candour.domain.quorum.QuorumParty;
@@ -165,6 +167,23 @@ public final class Northshire {
   /** The first version, with a review step that notifies these recipients. */
   public static Framework notifying(String by, Owner... whom) {
     return first(PathwayFixtures.changing(by, step -> DutyBuilder.notifying(step, whom)));
+  }
+
+  /** The first version, in which the step "family" tells these recipients of the decision. */
+  public static Framework announcingDecision(Optional<String> says, Owner... whom) {
+    Step duty =
+        PathwayFixtures.duty(
+                "family",
+                "Share the outcome",
+                "NS-K-06",
+                PathwayFixtures.MANAGER,
+                Guards.of(Optional.empty(), List.of(new After("what-next", Set.of()))))
+            .step();
+    return first(
+        RecordCopy.with(
+            PathwayFixtures.changing("family", plain -> DutyBuilder.notifying(duty, whom)),
+            "mails",
+            Map.of("family", new StepMailSettings(Optional.empty(), says))));
   }
 
   /** The first version, with the director in the business unit and alone able to give more time. */

@@ -67,6 +67,11 @@ public record MailItem(
     return new MailItem(kind, subject, all, link, closing, essential, due);
   }
 
+  /** Returns a copy that still says this when it is only a line in a list. */
+  MailItem withEssential(String text) {
+    return new MailItem(kind, subject, opening, link, closing, text, due);
+  }
+
   MailItem asReminder() {
     return new MailItem(kind, "Reminder: " + subject, opening, link, closing, essential, due);
   }

@@ -11,7 +11,6 @@ import org.candour.application.messaging.mail.NoticeView.Person;
 import org.candour.application.messaging.mail.NoticeView.Sending;
 import org.candour.application.messaging.mail.OutboxRow.State;
 import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -43,18 +42,6 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
     String key = ReferrerNoticeNotifier.noticeKey(row);
     int slash = key.indexOf('/');
     return new ReviewStepKey(key.substring(0, slash), key.substring(slash + 1));
-  }
-
-  /**
-   * Returns the topic of the email: the policy's wording if it has one, otherwise the step name. A
-   * notice carries no pack, so it never says that papers were sent.
-   */
-  static String topic(ReviewStatus review, Step step) {
-    if (step instanceof Step.Obligation duty
-        && duty.completedBy(MeetingTask.Kind.PAPERS).isPresent()) {
-      return "A case is coming to a meeting.";
-    }
-    return review.type().mails(step.id()).notice().orElse(step.doneName());
   }
 
   /**
@@ -137,7 +124,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
         review.review(),
         duty.id(),
         duty.name(),
-        topic(review, duty),
+        new NoticeMessage(review, duty).text(),
         named(sending.isPresent() ? recipients.byMail() : recipients.to()),
         named(recipients.to().stream().filter(this::lacksAccess).toList()),
         named(recipients.without()),

@@ -11,7 +11,7 @@ import org.candour.domain.time.EventTime;
  * A notice step of the policy, prepared for sending by email.
  *
  * @param name the step name
- * @param message the topic stated in the email
+ * @param message what the email says
  * @param to the email recipients
  * @param withoutAccess those of them who cannot open the case
  * @param without the intended recipients who have no work email address

@@ -2,25 +2,17 @@ package org.candour.application.messaging.mail;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.PeopleEngine;
-import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
-import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.PendingTask;
-import org.candour.engine.tasks.CaseTasks;
-import org.candour.engine.validation.Authority;
 
 /**
  * Words notices and overdue alerts for the recipients named by the policy, who may not be involved
@@ -89,67 +81,15 @@ record PolicyRecipientMailRenderer(
   }
 
   private MailItem notice(ReviewStatus review, Step step) {
-    String topic = NoticeQueries.topic(review, step);
-    return announcedDecision(review, step)
-        .filter(decision -> hasAccess())
-        .map(decision -> decisionNotice(review, decision))
-        .orElseGet(
-            () ->
-                item(
-                    "For your information: " + topic.replaceFirst("\\.$", ""),
-                    Sentence.withFullStop(topic),
-                    caseLink("Open the case")));
-  }
-
-  /** Returns the decision that a notice to the agencies involved directly follows. */
-  private static Optional<StepStatus> announcedDecision(ReviewStatus review, Step notice) {
-    boolean toAgencies =
-        notice instanceof Step.Obligation duty
-            && duty.recipients().stream().anyMatch(Owner.ByAgency.class::isInstance);
-    return notice.guard().after().stream()
-        .flatMap(after -> review.step(after.step()).stream())
-        .filter(
-            step -> toAgencies && step.step() instanceof Step.Decision && step.met().isPresent())
-        .findFirst();
-  }
-
-  private MailItem decisionNotice(ReviewStatus review, StepStatus decision) {
-    CaseFile caseFile = loaded.caseFile();
-    Authority authority = caseFile.authorityAt(now);
-    ActionOwners owners = ActionOwners.of(caseFile, authority);
-    List<LocalDate> actionsDue =
-        loaded.assessment().plan().actions().stream()
-            .filter(
-                action ->
-                    action.state().isOpen() && owners.isAssignedTo(row.person(), action, true))
-            .map(ActionStatus::by)
-            .sorted()
-            .toList();
-    CaseTasks tasks = new CaseTasks(caseFile, loaded.assessment());
-    boolean hasTasks =
-        loaded.derived().tasks().stream()
-            .anyMatch(task -> task.isCurrent(now) && tasks.isFor(task, row.person()));
-    return item(
-        "Decision made: " + review.type().name(),
-        "Thank you for contributing to this review. "
-            + Sentence.capitalise(decision.step().owner().displayText())
-            + " reached a decision on "
-            + MailDates.full(decision.met().orElseThrow().day())
-            + ".",
-        caseLink(actionsDue.isEmpty() ? "Read the decision" : "Read the decision and your actions"),
-        nextSteps(actionsDue, hasTasks));
-  }
-
-  private static String nextSteps(List<LocalDate> actionsDue, boolean hasTasks) {
-    if (actionsDue.isEmpty()) {
-      return hasTasks
-          ? "You still have a task to complete in this case."
-          : "You do not need to do anything further.";
-    }
-    return "Your agency has "
-        + Plural.count(actionsDue.size(), "action, due on ", "actions. The first is due on ")
-        + MailDates.brief(actionsDue.get(0))
-        + ".";
+    NoticeMessage message = new NoticeMessage(review, step);
+    String text = message.text();
+    return message.decision().isPresent() && hasAccess()
+        ? item("Decision made: " + review.type().name(), text, caseLink("Read the decision"))
+            .withEssential(text)
+        : item(
+            "For your information: " + text.replaceFirst("\\.$", ""),
+            text,
+            caseLink("Open the case"));
   }
 
   private Optional<MailItem> overdueAlert() {

@@ -11,7 +11,6 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.AccessEngine;
@@ -111,7 +110,7 @@ record ReferrerNoticeNotifier(MailEnqueuer context) {
         "About your referral of "
             + LondonTime.format(review.opened().day())
             + reference.map(known -> " (" + known + ")").orElse(""),
-        Sentence.withFullStop(NoticeQueries.topic(review, duty)),
+        new NoticeMessage(review, duty).text(),
         MailItem.Link.to("How we use your information"),
         "To find out more, " + sender.contactPhrase() + ".",
         "If you did not send a referral, you can ignore this email.");

@@ -17,8 +17,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import org.candour.application.Casework;
 import org.candour.application.Commands;
+import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
@@ -209,6 +211,48 @@ class NoticeQueriesTest {
     assertEquals(new AtInstant(minutes(6)), given.get(0).metadata().happened());
     assertEquals(StepStatus.State.MET, told.state(tomorrow));
     assertEquals(List.of(), told.deliver(tomorrow.plusSeconds(60)), "once");
+  }
+
+  @Test
+  void about_a_decision_says_what_was_previewed_and_nothing_else_to_everyone(TestStore db) {
+    String says = "There is a decision. Please tell your inspectorate.";
+    DecidedCase decided = DecidedCase.on(db);
+    List.of("officer", "nurse").forEach(db::giveAddress);
+    Function<Optional<String>, Fixture> under =
+        text ->
+            new Fixture(
+                decided.at(),
+                TestStore.newCache(
+                    Northshire.announcingDecision(
+                        text, new Owner.EachInvolvedAgency("each involved agency"), PANEL)),
+                decided.reference(),
+                "family");
+    Instant now = decided.at().now();
+    Function<Fixture, String> preview =
+        told ->
+            told.at(now)
+                .notices()
+                .of(db.user("manager"), told.reference())
+                .orElseThrow()
+                .get(0)
+                .message();
+    assertEquals(
+        "The Review Panel has reached a decision.", preview.apply(under.apply(Optional.empty())));
+
+    Fixture told = under.apply(Optional.of(says));
+    assertEquals(says, preview.apply(told));
+    done(told.sends(now));
+
+    assertThat(told.deliver(now.plusSeconds(60)))
+        .hasSize(2)
+        .flatMap(RenderedMail::items)
+        .filteredOn(item -> item.kind() == MailKind.NOTICE)
+        .allSatisfy(
+            item -> {
+              assertThat(item.opening()).containsExactly(says);
+              assertThat(item.closing()).isEmpty();
+              assertThat(item.summary()).as("in an email about several things").contains(says);
+            });
   }
 
   private static boolean isNotice(RenderedMail mail) {

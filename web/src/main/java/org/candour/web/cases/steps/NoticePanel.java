@@ -79,7 +79,9 @@ public record NoticePanel(
     List<PersonId> to = notice.to().stream().map(Person::person).toList();
     return "The email says “"
         + notice.message()
-        + (to.equals(List.of(PersonId.REFERRER)) ? "”." : "”, with the case reference and a link.")
+        + (to.equals(List.of(PersonId.REFERRER))
+            ? "”"
+            : "” It comes with the case reference and a link.")
         + describeAccess(notice)
         + (to.contains(PersonId.REFERRER)
             ? " The referrer’s address has not been checked, so their email gives the date of the referral, with its own reference if it has one, and does not identify the case."

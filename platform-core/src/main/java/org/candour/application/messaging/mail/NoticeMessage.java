@@ -1,0 +1,52 @@
+package org.candour.application.messaging.mail;
+
+import java.util.Optional;
+import org.candour.domain.pathway.MeetingTask;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * What a notice says. Its preview and the email to every kind of recipient take their text from
+ * here, so that the sender has read what is sent.
+ */
+record NoticeMessage(ReviewStatus review, Step step) {
+  /**
+   * Returns the policy's wording if it has one. A notice carries no pack, so it never says that
+   * papers were sent.
+   */
+  String text() {
+    if (step instanceof Step.Obligation duty
+        && duty.completedBy(MeetingTask.Kind.PAPERS).isPresent()) {
+      return "A case is coming to a meeting.";
+    }
+    return Sentence.withFullStop(
+        review
+            .type()
+            .mails(step.id())
+            .notice()
+            .or(
+                () ->
+                    decision()
+                        .map(
+                            made ->
+                                Sentence.capitalise(made.step().owner().displayText())
+                                    + " has reached a decision"))
+            .orElse(step.doneName()));
+  }
+
+  /** Returns the decision that a notice to the agencies involved directly follows. */
+  Optional<StepStatus> decision() {
+    boolean toAgencies =
+        step instanceof Step.Obligation duty
+            && duty.recipients().stream().anyMatch(Owner.ByAgency.class::isInstance);
+    return step.guard().after().stream()
+        .flatMap(after -> review.step(after.step()).stream())
+        .filter(
+            earlier ->
+                toAgencies && earlier.step() instanceof Step.Decision && earlier.met().isPresent())
+        .findFirst();
+  }
+}
