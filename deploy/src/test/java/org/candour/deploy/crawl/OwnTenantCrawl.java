@@ -299,6 +299,12 @@ final class OwnTenantCrawl {
     if (route.endsWith("/policy/draft/checks")) {
       return redirected("/draft/merge$", "/draft/checks");
     }
+    if (route.endsWith("/access/conflict-ended")) {
+      return redirected("/access/conflict$", "/access/conflict-ended");
+    }
+    if (route.endsWith("/protections/keep") || route.endsWith("/protections/allow")) {
+      return redirected("/lift$", route.substring(route.lastIndexOf('/')));
+    }
     if (route.endsWith("/lost-work")) {
       return redirected("/history/removal$", "/lost-work");
     }
