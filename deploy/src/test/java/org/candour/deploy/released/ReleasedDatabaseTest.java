@@ -52,8 +52,9 @@ class ReleasedDatabaseTest {
           "/api/partnerships/(?<partnership>[^/]+)/public-referrals/(?<referral>[^/]+)"
               + "/files/(?<file>[^/]+)");
 
-  /** A case with a carried conflict of interest, and one with a carried address. */
-  private static final Set<String> PROTECTED = Set.of("MK-2027-0010", "MK-2027-0013");
+  /** A case with a carried conflict of interest, and two with hidden addresses. */
+  private static final Set<String> PROTECTED =
+      Set.of("MK-2027-0010", "MK-2027-0012", "MK-2027-0024");
 
   @Test
   void opens_with_its_cases_files_and_signed_heads() throws Exception {
