@@ -64,6 +64,7 @@
     <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
     <pdfbox.version>3.0.8</pdfbox.version>
+    <crosextra-fonts.version>11.5.9</crosextra-fonts.version>
     <jasperreports-fonts.version>7.1.1</jasperreports-fonts.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <poi.version>6.0.0</poi.version>
@@ -416,6 +417,18 @@
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
         <version>${commons-codec.version}</version>
+      </dependency>
+      <!-- the Carlito fonts, in which papers are set; contains no code -->
+      <dependency>
+        <groupId>org.docx4j</groupId>
+        <artifactId>docx4j-export-fo-fonts-crosextra</artifactId>
+        <version>${crosextra-fonts.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- the DejaVu Sans fonts, which cover the characters in people's names; contains no code -->
       <dependency>

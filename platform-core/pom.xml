@@ -74,6 +74,10 @@
       <artifactId>fastexcel</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.docx4j</groupId>
+      <artifactId>docx4j-export-fo-fonts-crosextra</artifactId>
+    </dependency>
+    <dependency>
       <groupId>net.sf.jasperreports</groupId>
       <artifactId>jasperreports-fonts</artifactId>
     </dependency>

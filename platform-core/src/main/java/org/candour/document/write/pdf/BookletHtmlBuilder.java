@@ -28,9 +28,9 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
   private static final String STYLES =
       """
       @page { size: A4; margin: 22mm 18mm 20mm 18mm;
-        @top-center { content: {marking}; font-family: Booklet; font-size: 9pt; font-weight: bold } }
+        @top-center { content: {marking}; font-family: Booklet, Fallback; font-size: 9pt; font-weight: bold } }
       @page lying { size: A4 landscape }
-      html, body { font-family: Booklet; font-size: 10.5pt; line-height: 1.4; margin: 0 }
+      html, body { font-family: Booklet, Fallback; font-size: 10.5pt; line-height: 1.4; margin: 0 }
       h1 { font-size: 22pt; margin: 30mm 0 8mm 0; line-height: 1.2 }
       h1.paper { font-size: 18pt; margin: 0 0 5mm 0 }
       h1.subject { font-size: 12pt; margin: 6mm 0 4mm 0 }
@@ -302,6 +302,7 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
         .mapToObj(
             letter ->
                 Character.isLetterOrDigit(letter)
+                        || (letter > '~' && !Character.isWhitespace(letter))
                     ? Character.toString(letter)
                     : String.format(Locale.ROOT, "\\%06x", letter))
         .collect(Collectors.joining("", "'", "'"));

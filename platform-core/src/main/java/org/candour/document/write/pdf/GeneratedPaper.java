@@ -49,13 +49,38 @@ public record GeneratedPaper(
         title, marking, passages, fileName, letterhead, addressBlock, Optional.of(report));
   }
 
+  /** Returns its style, or that of a letter, whose pages show only the marking and their number. */
+  public ReportStyle styleOrPlain() {
+    return style.orElseGet(() -> new ReportStyle("", "", Optional.empty()));
+  }
+
+  /** Returns what heads every page: that it is a draft, if it is, and the marking. */
+  public String pageMarking() {
+    String draft = styleOrPlain().draft();
+    return draft.isEmpty() ? marking : draft + " · " + marking;
+  }
+
+  /** Returns the letterhead that opens the title block. */
+  public Optional<Letterhead> sender() {
+    return letterhead.filter(head -> !styleOrPlain().isBriefing());
+  }
+
+  /** Returns the running header of the first page, which does not repeat its title block. */
+  public String firstHeader() {
+    return styleOrPlain().isBriefing() ? styleOrPlain().header() : "";
+  }
+
   /** Whether it is laid out as a letter, whose heading is a subject line. */
-  boolean isLetter() {
+  public boolean isLetter() {
     return !addressBlock.isEmpty();
   }
 
-  /** Whether it is set in its style. One too long to lay out in memory is streamed plainly. */
+  /**
+   * Whether it is laid out in one piece. A form or a listing, which has neither a style nor a
+   * sender, is streamed plainly, and so is a paper that is too long to lay out in memory.
+   */
   boolean isReport() {
-    return style.isPresent() && PrintSize.of(passages).cost() <= MAX_REPORT_COST;
+    return (style.isPresent() || letterhead.isPresent())
+        && PrintSize.of(passages).cost() <= MAX_REPORT_COST;
   }
 }

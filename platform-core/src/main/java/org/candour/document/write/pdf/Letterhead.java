@@ -13,4 +13,9 @@ public record Letterhead(String organisation, List<String> contact, Optional<Log
   public Letterhead {
     contact = List.copyOf(contact);
   }
+
+  /** Returns the details as the one line below the sender's name. */
+  public String contactLine() {
+    return String.join(" · ", contact).replaceAll(",?\\s*\\n\\s*", ", ");
+  }
 }

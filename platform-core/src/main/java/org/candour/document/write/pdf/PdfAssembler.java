@@ -52,7 +52,6 @@ final class PdfAssembler {
     this.fonts = fonts;
     this.pageTree = writer.reserve();
     this.documentTag = writer.reserve();
-    fonts.all().forEach(font -> writer.defer(font.getCOSObject()));
   }
 
   int pageCount() {
@@ -89,6 +88,7 @@ final class PdfAssembler {
   }
 
   private void insert(PDDocument segment, int pageIndex, int tagIndex) throws IOException {
+    fonts.all().forEach(font -> writer.defer(font.getCOSObject()));
     List<Page> added = new ArrayList<>();
     for (PDPage page : segment.getPages()) {
       added.add(adopt(page));

@@ -73,7 +73,7 @@ public final class PdfPrinter {
   /** Prints a single generated paper as tagged text, without a cover. */
   public void print(GeneratedPaper paper, OutputStream out) throws IOException {
     try (Typeface.Fonts fonts = FACE.load()) {
-      new PrintJob(new BookletHtmlBuilder(paper.title(), paper.marking(), scripts), fonts, out)
+      new PrintJob(new BookletHtmlBuilder(paper.title(), paper.pageMarking(), scripts), fonts, out)
           .print(paper);
     }
   }
@@ -88,7 +88,7 @@ public final class PdfPrinter {
   ReportPages paginate(GeneratedPaper paper) throws IOException {
     try (Typeface.Fonts fonts = FACE.load()) {
       return ReportPages.of(
-          paper, new BookletHtmlBuilder(paper.title(), paper.marking(), scripts), fonts);
+          paper, new BookletHtmlBuilder(paper.title(), paper.pageMarking(), scripts), fonts);
     }
   }
 }

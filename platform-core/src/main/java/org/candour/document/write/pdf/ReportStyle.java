@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sets a paper in the style of the reports that a board reads.
+ * How a paper opens, and what its pages say in their margins.
  *
  * <p>With a cover, a chapter starts a new page unless it is short or half of the page would be left
  * empty. Headings stay with what follows, short tables and panels are never split, and a long table
@@ -12,7 +12,7 @@ import java.util.Optional;
  * memory.
  *
  * <p>Word asks before it recalculates a list of contents, so the Word file carries the PDF's page
- * numbers and breaks. {@code pdf/report.css} and {@code word/report/styles.xml} must therefore keep
+ * numbers and breaks. {@code pdf/papers.css} and {@code word/word/styles.xml} must therefore keep
  * the same sizes.
  *
  * @param subtitle follows the title, such as the period covered; may be empty
@@ -53,11 +53,15 @@ public record ReportStyle(
   }
 
   /**
-   * A short paper for a meeting, with a plain title and smaller type. Its charts emphasise what
-   * went well, and draw the other bars in red.
+   * A short paper for a meeting, with a plain title. Its charts emphasise what went well, and draw
+   * the other bars in red.
    */
   public static ReportStyle briefing(String header, String footer) {
     return new ReportStyle(Kind.BRIEFING, "", footer, Optional.empty(), header, "");
+  }
+
+  public boolean hasMargin() {
+    return kind == Kind.MARGIN;
   }
 
   public boolean isBriefing() {

@@ -17,7 +17,8 @@ final class Segment implements AutoCloseable {
 
   Segment(String html, Typeface.Fonts fonts) {
     PdfRendererBuilder builder = new PdfRendererBuilder();
-    fonts.useIn(builder);
+    fonts.useIn(builder, html);
+    builder.useUnicodeLineBreaker(new LineBreaker());
     builder.usePdfUaAccessibility(true);
     // nothing is fetched
     builder.useUriResolver(

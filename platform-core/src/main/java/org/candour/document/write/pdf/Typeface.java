@@ -3,102 +3,100 @@ package org.candour.document.write.pdf;
 import com.openhtmltopdf.outputdevice.helper.BaseRendererBuilder.FontStyle;
 import com.openhtmltopdf.pdfboxout.PDFontSupplier;
 import com.openhtmltopdf.pdfboxout.PdfRendererBuilder;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
-import org.apache.fontbox.ttf.CmapLookup;
-import org.apache.fontbox.ttf.TTFParser;
 import org.apache.fontbox.ttf.TrueTypeFont;
-import org.apache.pdfbox.io.RandomAccessReadBuffer;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.pdmodel.font.PDType0Font;
 
-/** The embedded font, DejaVu Sans, which covers all European languages and Vietnamese names. */
+/**
+ * The embedded fonts. Carlito has the widths of Calibri, which the Word files name. DejaVu Sans
+ * supplies the letters that it lacks, and is embedded only in a document that needs one.
+ */
 final class Typeface {
-  /** The font family name in the style sheet. */
+  /** The font family name in the style sheet, which names the fallback after it. */
   static final String NAME = "Booklet";
 
-  private static final String FOLDER = "/net/sf/jasperreports/fonts/dejavu/";
+  private static final String FALLBACK = "Fallback";
+  private static final String CARLITO = "/fonts/Carlito/";
+  private static final String DEJAVU = "/net/sf/jasperreports/fonts/dejavu/";
   private static final int NORMAL = 400;
   private static final int BOLD = 700;
 
-  /** The offset of the TrueType table directory and the size of each record in it. */
-  private static final int TABLE_DIRECTORY_OFFSET = 12;
-
-  private static final int TABLE_RECORD_SIZE = 16;
-  private static final int GSUB_TAG = 0x47535542; // GSUB
-
-  private final byte[] normal = read("DejaVuSansCondensed.ttf");
-  private final byte[] bold = read("DejaVuSansCondensed-Bold.ttf");
-  private final CmapLookup letters = letters(normal);
-  private final CmapLookup boldLetters = letters(bold);
-
-  private static byte[] read(String name) {
-    try (InputStream in = Typeface.class.getResourceAsStream(FOLDER + name)) {
-      if (in == null) {
-        throw new IllegalStateException("the typeface is not there: " + name);
-      }
-      return withoutLigatures(in.readAllBytes());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /**
-   * Disables the ligature (GSUB) table. The library consults it for every word, which makes
-   * printing a pack take a quarter longer.
-   */
-  private static byte[] withoutLigatures(byte[] font) {
-    ByteBuffer buffer = ByteBuffer.wrap(font);
-    for (int table = 0; table < buffer.getShort(4); table++) {
-      int at = TABLE_DIRECTORY_OFFSET + table * TABLE_RECORD_SIZE;
-      if (buffer.getInt(at) == GSUB_TAG) {
-        buffer.put(at, (byte) '-'); // an unknown tag is ignored
-      }
-    }
-    return font;
-  }
-
-  private static CmapLookup letters(byte[] font) {
-    try (TrueTypeFont face = new TTFParser().parse(new RandomAccessReadBuffer(font))) {
-      return face.getUnicodeCmapLookup();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
+  private final FontFile normal = new FontFile(CARLITO + "Carlito-Regular.ttf");
+  private final FontFile bold = new FontFile(CARLITO + "Carlito-Bold.ttf");
+  private final FontFile fallback = new FontFile(DEJAVU + "DejaVuSansCondensed.ttf");
+  private final FontFile boldFallback = new FontFile(DEJAVU + "DejaVuSansCondensed-Bold.ttf");
 
   /** The fonts of one document. Its segments share them, so each is embedded once. */
-  record Fonts(PDDocument owner, PDFont normal, PDFont bold) implements AutoCloseable {
-    List<PDFont> all() {
-      return List.of(normal, bold);
+  final class Fonts implements AutoCloseable {
+    private final PDDocument owner = new PDDocument();
+
+    /** Normal and bold, and then the same of the fallback once it is needed. */
+    private final List<PDFont> loaded = new ArrayList<>();
+
+    private final List<Runnable> releases = new ArrayList<>();
+
+    private Fonts() {
+      add(normal);
+      add(bold);
     }
 
-    void useIn(PdfRendererBuilder builder) {
-      builder.useFont(new PDFontSupplier(normal), NAME, NORMAL, FontStyle.NORMAL, true);
-      builder.useFont(new PDFontSupplier(bold), NAME, BOLD, FontStyle.NORMAL, true);
+    private void add(FontFile file) {
+      TrueTypeFont parsed = file.borrow();
+      releases.add(() -> file.release(parsed));
+      try {
+        loaded.add(PDType0Font.load(owner, parsed, true));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    PDFont normal() {
+      return loaded.get(0);
+    }
+
+    /** Returns those that have been used so far. */
+    List<PDFont> all() {
+      return List.copyOf(loaded);
+    }
+
+    void useIn(PdfRendererBuilder builder, String html) {
+      builder.useFont(new PDFontSupplier(loaded.get(0)), NAME, NORMAL, FontStyle.NORMAL, true);
+      builder.useFont(new PDFontSupplier(loaded.get(1)), NAME, BOLD, FontStyle.NORMAL, true);
+      if (html.codePoints().anyMatch(Typeface.this::needsFallback)) {
+        if (loaded.size() == 2) {
+          add(fallback);
+          add(boldFallback);
+        }
+        builder.useFont(
+            new PDFontSupplier(loaded.get(2)), FALLBACK, NORMAL, FontStyle.NORMAL, true);
+        builder.useFont(new PDFontSupplier(loaded.get(3)), FALLBACK, BOLD, FontStyle.NORMAL, true);
+      }
     }
 
     @Override
     public void close() throws IOException {
       owner.close();
+      releases.forEach(Runnable::run);
+      releases.clear();
     }
   }
 
-  Fonts load() throws IOException {
-    PDDocument owner = new PDDocument();
-    return new Fonts(
-        owner,
-        PDType0Font.load(owner, new ByteArrayInputStream(normal)),
-        PDType0Font.load(owner, new ByteArrayInputStream(bold)));
+  Fonts load() {
+    return new Fonts();
+  }
+
+  private boolean needsFallback(int codePoint) {
+    return codePoint > '~' && !(normal.has(codePoint) && bold.has(codePoint));
   }
 
   /**
-   * Returns whether a character prints correctly in this font. It has some letters of scripts that
-   * need shaping, which the PDF library cannot do.
+   * Returns whether a character prints correctly in these fonts. They have some letters of scripts
+   * that need shaping, which the PDF library cannot do.
    */
   boolean canRender(int codePoint) {
     if (codePoint < 0x250
@@ -110,7 +108,6 @@ final class Typeface {
     return directionality != Character.DIRECTIONALITY_RIGHT_TO_LEFT
         && directionality != Character.DIRECTIONALITY_RIGHT_TO_LEFT_ARABIC
         && Character.UnicodeScript.of(codePoint) != Character.UnicodeScript.ARABIC
-        && letters.getGlyphId(codePoint) != 0
-        && boldLetters.getGlyphId(codePoint) != 0;
+        && (!needsFallback(codePoint) || (fallback.has(codePoint) && boldFallback.has(codePoint)));
   }
 }

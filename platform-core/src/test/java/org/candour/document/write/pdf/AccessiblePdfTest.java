@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -66,6 +67,21 @@ class AccessiblePdfTest {
             ANSWER,
             TABLE);
     assertEquals(List.of(), PdfChecker.findings(paper));
+  }
+
+  @Test
+  void a_paper_with_labelled_rows_facts_notes_and_rows_that_cross_pages() throws IOException {
+    List<Passage> passages = new ArrayList<>(SamplePaper.passages());
+    passages.add(SamplePaper.agencyReturn(50));
+    passages.add(SamplePaper.chronology(25));
+    passages.add(
+        new Passage.Labelled(
+            List.of(
+                Passage.Labelled.Row.named("محمد", ANSWER),
+                Passage.Labelled.Row.asked("Unanswered"))));
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    PRINTER.print(SamplePaper.of(passages), out);
+    assertEquals(List.of(), PdfChecker.findings(save("labelled", out.toByteArray())));
   }
 
   @Test

@@ -30,6 +30,10 @@ public record PassageView(Passage content) {
     return content instanceof Passage.Panel panel ? of(panel.passages()) : List.of();
   }
 
+  public List<PassageView> within(Passage.Labelled.Row row) {
+    return of(row.passages());
+  }
+
   public List<SafeHtml> drawings() {
     return content instanceof Passage.Picture picture
         ? List.of(new SafeHtml(picture.drawing().toSvg()))
