@@ -9,6 +9,7 @@ import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.family.FamilyMember;
@@ -64,8 +65,9 @@ public record OpeningSentences(PaperSubjects subjects) {
   /** Whether the sentences replace an answer, so that no paper prints "The child died: No". */
   public boolean replaces(Field question) {
     Meaning meaning = subjects.meanings().of(question);
-    return meaning == Meaning.SUBJECT_DIED
-        || meaning == Meaning.SUBJECT_HARMED
+    // A choice, such as a type of incident, says more than the sentences do.
+    boolean stated = meaning == Meaning.SUBJECT_DIED || meaning == Meaning.SUBJECT_HARMED;
+    return (stated && question.kind() == FieldKind.YES_NO)
         || (meaning == Meaning.SUBJECT_DEATH && isDeclared());
   }
 

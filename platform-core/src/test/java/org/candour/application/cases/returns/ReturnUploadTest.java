@@ -21,8 +21,11 @@ import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RestrictableReturn;
+import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.papers.AgencyReplies;
+import org.candour.application.cases.papers.AgencyReply;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
@@ -46,6 +49,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
+import org.candour.engine.validation.Journal;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -173,6 +177,34 @@ class ReturnUploadTest {
         return new PDFTextStripper().getText(pdf);
       }
     }
+  }
+
+  private static List<AgencyReply> replies(Asked asked) {
+    CaseView view =
+        asked
+            .casework()
+            .cases()
+            .view(asked.panel().user("manager"), asked.at().reference())
+            .orElseThrow();
+    return AgencyReplies.of(view, view.assessment().reviews().get(0), Journal.of(view.history()))
+        .get(0)
+        .replies();
+  }
+
+  @Test
+  void gives_a_paper_every_agency_that_was_asked_with_what_it_sent(TestStore db)
+      throws IOException {
+    Asked asked = Asked.on(db, false);
+    assertThat(replies(asked))
+        .allMatch(reply -> reply.day().isPresent() || reply.kind() == AgencyReply.Kind.NOTHING)
+        .extracting(reply -> reply.agency() + " " + reply.kind())
+        .containsExactlyInAnyOrder("council NOTHING", "police ANSWERS");
+
+    done(asked.save(asked.uploadLetter("manager")));
+
+    assertThat(replies(asked))
+        .extracting(reply -> reply.agency() + " " + reply.kind())
+        .containsExactlyInAnyOrder("council ONLY_A_FILE", "police ANSWERS");
   }
 
   @Test
