@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
@@ -82,6 +83,17 @@ class EscalationPathTest {
   }
 
   private final CaseScenario first = disagreed(false);
+
+  @Test
+  void a_level_has_each_owner_that_the_facts_leave_possible() {
+    EscalationPath.EscalationLevel level = IN_TURN.escalationPaths().get("up").levels().get(1);
+
+    assertThat(level.possibleOwners(Facts.none())).containsExactly(CONSTABLE, CHIEF);
+    assertThat(level.possibleOwners(new Facts(Map.of("died", new Value.YesNo(true)))))
+        .containsExactly(CONSTABLE);
+    assertThat(level.possibleOwners(new Facts(Map.of("died", new Value.YesNo(false)))))
+        .containsExactly(CHIEF);
+  }
 
   @Nested
   class No_level_is_skipped {

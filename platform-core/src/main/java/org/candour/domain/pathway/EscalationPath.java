@@ -1,5 +1,6 @@
 package org.candour.domain.pathway;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -96,6 +97,21 @@ public record EscalationPath(
           .findFirst()
           .filter(route -> route.appliesTo(facts) == Answer.YES)
           .map(Route::owner);
+    }
+
+    /** Returns the owner or, while the applicable route is unknown, each that it could be. */
+    public List<Owner> possibleOwners(Facts facts) {
+      List<Owner> owners = new ArrayList<>();
+      for (Route route : routes) {
+        Answer applies = route.appliesTo(facts);
+        if (applies != Answer.NO) {
+          owners.add(route.owner());
+        }
+        if (applies == Answer.YES) {
+          break;
+        }
+      }
+      return owners.stream().distinct().toList();
     }
 
     private List<String> missingFacts(Facts facts) {

@@ -24,6 +24,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.Offer;
@@ -208,25 +209,22 @@ public record DecisionForm(
   }
 
   /**
-   * Returns who settles a disagreement in this case, or the name of the escalation path if that is
-   * not yet known. If this body already has the disagreement, returns who gets it next.
+   * Returns who settles a disagreement in this case, or each who might if that is not yet known. If
+   * this body already has the disagreement, returns who gets it next.
    */
   private String escalatesTo() {
     Facts facts = view.assessment().facts();
-    return escalationLevel()
-        .map(
-            position ->
-                position.next(facts).map(next -> named(next.owner(), position.path())).orElse(""))
-        .orElseGet(
-            () ->
-                step.escalationPath()
-                    .map(view.framework().escalationPaths()::get)
-                    .map(path -> named(path.settles(facts), path))
-                    .orElse(""));
-  }
-
-  private static String named(Optional<Owner> owner, EscalationPath path) {
-    return owner.map(Owner::name).orElse(path.name());
+    Optional<EscalationPath.ReachedLevel> next =
+        escalationLevel()
+            .map(position -> position.next(facts))
+            .orElseGet(
+                () ->
+                    step.escalationPath()
+                        .map(view.framework().escalationPaths()::get)
+                        .flatMap(path -> path.from(1, facts)));
+    return next.map(reached -> reached.level().possibleOwners(facts))
+        .map(owners -> Sentence.or(owners.stream().map(Owner::name).toList()))
+        .orElse("");
   }
 
   /** Returns the escalation level of a disagreement that this body must settle or has settled. */
