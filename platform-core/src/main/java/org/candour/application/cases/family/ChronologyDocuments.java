@@ -25,9 +25,7 @@ public record ChronologyDocuments(String reference, CaseChronology chronology) {
   }
 
   public GeneratedPaper paper() {
-    List<Passage> passages =
-        new ArrayList<>(List.of(new Passage.Words(chronology.headline() + ".")));
-    chronology.details().forEach(finding -> passages.add(new Passage.Words(finding)));
+    List<Passage> passages = new ArrayList<>(List.of(new Passage.Words(chronology.totals() + ".")));
     if (!chronology.complete()) {
       passages.add(new Passage.Words(PARTIAL));
     }
