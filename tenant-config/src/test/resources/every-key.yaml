@@ -207,6 +207,7 @@ reviews:
       their reference: why
       decided at: meet
       sent at: [notify]
+      summary: [harmed]
       signed off by: manager
       sections: { facts: { name: Facts, hint: Be brief., shows: [family], drafted from: [harmed], covers: [form], optional: yes } }
     steps:

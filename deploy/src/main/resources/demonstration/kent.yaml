@@ -140,7 +140,7 @@
         several-areas: false
         institutional-setting: false
         other-reviews: none
-        reasons: The themes were reviewed last year. A focused review of placement moves is proportionate.
+        reasons: The themes were reviewed last year, so a practice review would add nothing on exploitation in care. A focused review of placement moves is proportionate.
         national-review: false
       votes:
         - { person: amara-cole, seat: local-authority, ballot: aye }
@@ -150,7 +150,7 @@
     - { by: diane-whitlock, report section: immediate-safety, review: review-1, answers: { children-safe: "Marcus and two other young people have been moved and are safe." } }
     - { by: diane-whitlock, report section: analysis, review: review-1, text: "Each move was arranged in a hurry, and the new placement was not told of the risks in the last one. A neighbourhood officer knew the area and Marcus well, but was not asked. An earlier review found the same gap." }
     - { by: diane-whitlock, report section: learning, review: review-1, recommendations: [Review who decides on a move.], answers: { learning: "Moves were decided without the police's knowledge of the area.", action-taken: "The police are now asked before a placement is agreed, and a summary goes with each move.", learning-spread: All three partners will brief their teams this month. } }
-    - { by: diane-whitlock, report section: local-review, review: review-1, answers: { more-learning: A focused review can establish how much each placement was told of the last one., why-no-more-learning: "The themes were reviewed last year, so a practice review would add nothing on exploitation in care." } }
+    - { by: diane-whitlock, report section: local-review, review: review-1, answers: { more-learning: A focused review can establish how much each placement was told of the last one. } }
     - { by: diane-whitlock, report section: national-review, review: review-1, answers: { national-review-reasons: "Nothing here is complex or of national significance." } }
     - { by: diane-whitlock, attach: Rapid review report.docx, review: review-1, step: outcome-to-panel, document: outside_report, says: [A fictional report that the partners approved by email.] }
     - { by: diane-whitlock, do: do-step, review: review-1, step: outcome-to-panel, basis: report, happened: T-6 12:00 }

@@ -133,10 +133,10 @@
         what-is-known: We worked with Kayla for two years, first at home and then in foster care. She told her social worker that she could not sleep and missed her brother. She was still waiting for support when she died.
         chronology:
           - { day: T-400, event: A neighbour reported that Kayla and Mason were often left alone., meaning: An unannounced visit got no reply., subject-seen: false, source: Case file }
-          - { day: T-310, event: Kayla and Mason became subject to child protection plans for neglect., subject-seen: false, key-event: true, source: Case conference }
+          - { day: T-310, event: Kayla and Mason became subject to child protection plans for neglect., subject-seen: false, source: Case conference }
           - { day: T-240, event: "Statutory visit. Stacey was unwell, and Kayla had cooked for Mason.", subject-seen: true, source: Case file }
-          - { day: T-150, event: Kayla moved to foster care. Mason went to live with his grandmother., subject-seen: true, key-event: true, source: Case file }
-          - { day: T-40, event: The foster carer reported that Kayla was sleeping badly., meaning: We referred her to the mental health service., subject-seen: true, key-event: true, source: Review of the care plan }
+          - { day: T-150, event: Kayla moved to foster care. Mason went to live with his grandmother., subject-seen: true, source: Case file }
+          - { day: T-40, event: The foster carer reported that Kayla was sleeping badly., meaning: We referred her to the mental health service., subject-seen: true, source: Review of the care plan }
     - by: tom-ferris
       attach: Calls to the address.xlsx
       review: review-1
@@ -160,8 +160,8 @@
         chronology:
           - { day: T-402, event: An officer found Kayla out alone at night and took her home., meaning: Children's social care was notified by email., subject-seen: true, source: Incident log }
           - { day: T-330, event: A neighbour reported Stacey and Dean shouting., meaning: There was no answer at the door. No further action., subject-seen: false, source: Incident log }
-          - { day: T-60, event: Kayla was missing from her placement for four hours., meaning: No return home interview is recorded., subject-seen: true, key-event: true, source: Missing person report }
-          - { day: T-12, event: Kayla died. An investigation began., key-event: true, source: Incident log }
+          - { day: T-60, event: Kayla was missing from her placement for four hours., meaning: No return home interview is recorded., subject-seen: true, source: Missing person report }
+          - { day: T-12, event: Kayla died. An investigation began., source: Incident log }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: icb, answer: nothing-held, basis: report, happened: T-2 09:10 }
     - by: grace-adeyemi
       do: do-step
@@ -177,7 +177,7 @@
           - { day: T-350, event: Kayla was late for the tenth time that term. She said that she had taken Mason to school., meaning: We referred her as a young carer., subject-seen: true, source: Safeguarding log }
           - { day: T-275, event: Attendance fell to 61%., meaning: Stacey did not come to the attendance meeting., subject-seen: false, source: Register }
           - { day: T-110, event: Personal education plan meeting. Kayla said that she liked art and wanted to see Mason more often., subject-seen: true, source: Education plan }
-          - { day: T-35, event: Kayla fell asleep in a lesson and was tearful afterwards., meaning: Her tutor rang the foster carer., subject-seen: true, key-event: true, source: Safeguarding log }
+          - { day: T-35, event: Kayla fell asleep in a lesson and was tearful afterwards., meaning: Her tutor rang the foster carer., subject-seen: true, source: Safeguarding log }
     - by: grace-adeyemi
       do: do-step
       review: review-1
@@ -373,7 +373,7 @@
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkuh, mkcc, tvp] }
     - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, basis: report, happened: T-9 12:00, answers: { panel-reference: NP-0409 } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, basis: report, happened: T-8 10:00, answers: { decided: A single-agency enquiry by children's social care. } }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: Isla was in hospital for two nights. The ward sister gave the family a lockable box and showed them how to use it., chronology: [{ day: T-13, event: Isla was admitted to the ward., subject-seen: true, key-event: true, source: Ward notes }, { day: T-11, event: Isla went home with a safety plan., subject-seen: true, source: Ward notes }] } }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: Isla was in hospital for two nights. The ward sister gave the family a lockable box and showed them how to use it., chronology: [{ day: T-13, event: Isla was admitted to the ward., subject-seen: true, source: Ward notes }, { day: T-11, event: Isla went home with a safety plan., subject-seen: true, source: Ward notes }] } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, basis: report, happened: T-5 16:00, answers: { what-is-known: "The family had early help last year. We did not ask how medicines were stored.", chronology: [{ day: T-210, event: Early help began after Elena asked for support., subject-seen: true, source: Case notes }, { day: T-120, event: Early help ended by agreement., subject-seen: false, source: Case notes }] } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: tvp, answer: return, basis: report, happened: T-5 16:00, answers: { what-is-known: "We had no contact with the family before the hospital rang us.", chronology: [{ day: T-12, event: An officer and a social worker visited the home., subject-seen: false, source: Incident log }] } }
     - { by: grace-adeyemi, call: lcrp, as: panel, startsAt: T-1 10:00, mode: in-room, basis: report, happened: T-8 09:00 }

@@ -174,7 +174,7 @@
         chronology:
           - { day: T-181, event: A neighbour reported shouting. An officer attended and found no injuries., subject-seen: false, source: Incident log }
           - { day: T-97, event: A school liaison officer gave a talk on online safety. Jordan stayed behind to ask about an account., subject-seen: true, source: Officer's notebook }
-          - { day: T-66, event: Brenda reported Jordan missing in the evening., key-event: true, source: Missing person report }
+          - { day: T-66, event: Brenda reported Jordan missing in the evening., source: Missing person report }
           - { day: T-64, event: Found unharmed at a railway station., source: Missing person report }
     - by: fiona-grant
       do: do-step
@@ -188,5 +188,5 @@
         representative: The head of the youth offending service
         chronology:
           - { day: T-140, event: First session of a six-week online safety course., subject-seen: true, source: Case file }
-          - { day: T-101, event: The course ended. His worker noted a new online friend whom the family had not met., subject-seen: true, key-event: true, source: Case file }
+          - { day: T-101, event: The course ended. His worker noted a new online friend whom the family had not met., subject-seen: true, source: Case file }
           - { day: { notKnown: true }, event: A worker spoke to his grandfather by telephone. }

@@ -83,8 +83,8 @@ x-key-groups:
   # The same for releases 1.0.0 and 1.1.0.
   added in 1 2: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation,
     done by opening]
-  # The same for every release so far.
-  unreleased: [summary]
+  # The same for every release so far. A word that a policy may also use as an id follows its parent and a full stop.
+  unreleased: [report.summary]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 

@@ -297,7 +297,7 @@ examples:
     from: scoping-sent
     given: [{ involve: [housing] }]
     rows:
-      - { when: { by: housing, do: scoping-returned, answer: return, answers: { key-events: [{ day: 2026-01-12, event: A home visit., meaning: A repair was ordered., comment: The flat was cold., subject-seen: yes, key-event: yes }] } }, then: { steps: { scoping-returned: met } } }
+      - { when: { by: housing, do: scoping-returned, answer: return, answers: { key-events: [{ day: 2026-01-12, event: A home visit., meaning: A repair was ordered., comment: The flat was cold., subject-seen: yes }] } }, then: { steps: { scoping-returned: met } } }
       - { when: { by: housing, do: scoping-returned, answer: return, answers: { key-events: [{ day: 2026-01-12, comment: The flat was cold. }] } }, then: { refused: [input] } }
       - { when: { by: housing, do: scoping-returned, answer: return }, then: { drawn: { rapid-review-papers: [referral west-midlands-police, scoping-returned housing] } } }
 
@@ -1109,7 +1109,7 @@ examples:
     rules: [DU-L-08]
     from: imrs-asked
     rows:
-      - { when: { by: housing, do: imrs-returned, answers: { imr-chronology: [{ day: 2026-05-12, time: "10:30", source: Tenancy file, event: A home visit., meaning: A repair was ordered., subject-seen: yes, key-event: no }] } } }
+      - { when: { by: housing, do: imrs-returned, answers: { imr-chronology: [{ day: 2026-05-12, time: "10:30", source: Tenancy file, event: A home visit., meaning: A repair was ordered., subject-seen: yes }] } } }
       - { when: { by: housing, do: imrs-returned, without: [format-kept, terms-answered, imr-chronology, records-reviewed, people-interviewed] } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes }, without: [management-review, terms-answered, imr-chronology, records-reviewed, people-interviewed] }, then: { refused: [DU-L-08] } }
       - { when: { by: housing, do: imrs-returned, answers: { terms-answered: Each question is answered., imr-chronology: [{ day: 2026-05-12, event: A home visit. }], records-reviewed: Two visits., people-interviewed: The housing officer. }, without: format-kept } }

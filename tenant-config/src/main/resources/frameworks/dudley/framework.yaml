@@ -3,19 +3,16 @@
 
 partnership: dudley
 name: Dudley Safeguarding People Partnership
-version: 7
+version: 8
 in force from: 2021-02-23
 # The document says "April 2021", so the last day of that month is used.
 to be reviewed by: 2021-04-30
 changes: >-
-  Seventh version. There are fewer tasks and questions, and no deadline, decision or notice has changed.
-  Inviting a relative or practitioner and recording what they say is one task.
-  Every referral for a review starts with what happened. A child's referral names the safeguarding lead who agreed it, in one question.
-  A scoping return asks about the facts and the agency's involvement in one question.
-  The report takes the facts of the case from the referral.
-  If the Independent Chair decides on other steps, the case stays open until they are taken.
-  If the Chair does not endorse a rapid review's outcome, that is a challenge, which must be answered.
-  The Chair can read a rapid review's papers and report once there is an outcome to endorse, and so can its reviewer.
+  Eighth version. No deadline, decision or notice has changed.
+  Page 1 of the report says whether there was abuse or neglect, and whether a national review is needed.
+  A chronology no longer asks whether an event is key.
+  What an agency says that it holds is marked as its involvement.
+  A referral's hints refer to the case summary in the pack, which replaces the front sheet.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -360,8 +357,8 @@ reviews:
           says: Any organisation can make a referral, with the agreement of its safeguarding lead.
           cites: Framework, Referral
           level: refuse
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication]
     steps:
       national-notification:
@@ -472,7 +469,7 @@ reviews:
             hint: Add only the significant contacts. They are merged with those of the other agencies. A full chronology is not needed.
             takes: chronology
             for: return
-            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }
+            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
         limits:
           - rule: DU-H-03
             says: Agencies return the template within 5 working days.
@@ -854,6 +851,7 @@ reviews:
       decided at: rapid-review
       sent at: template-to-panel
       key events in: what-happened
+      summary: [abuse, national-review]
       sections:
         case-details:
           name: Case details
@@ -983,8 +981,8 @@ reviews:
           replaced by: the record
         care-needs: { rule: DU-E-05, must be: yes }
         working-concern: { rule: DU-E-05, must be: yes }
-        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     stages: [Screening, Agency returns, Decision, Review, Publication, Actions]
     steps:
       screening:
@@ -1406,7 +1404,7 @@ reviews:
             name: How does your review address the terms of reference?
             takes: text
             or none: Covered in the attached review
-          imr-chronology: { name: Chronology of your agency's involvement, takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?", key-event: "Is this a key event?" }, or none: Covered in the attached review }
+          imr-chronology: { name: Chronology of your agency's involvement, takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?" }, or none: Covered in the attached review }
           records-reviewed: { name: What do your records show?, takes: text, or none: Covered in the attached review }
           people-interviewed: { name: "Who was interviewed, and what did they say?", takes: text, or none: Covered in the attached review }
           format-kept:
@@ -1796,7 +1794,7 @@ reviews:
         rule: SP-G-01
         answers: { given: Information provided, nothing-held: No information held }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, means: involvement of the agency, for: given }
         by: { answer: reply-due }
       reply-sent:
         duty: Reply sent to the lead area
@@ -1836,7 +1834,7 @@ reviews:
         rule: SP-G-01
         answers: { given: Information provided, nothing-held: No information held }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, means: involvement of the agency, for: given }
         by: { answer: reply-due }
       reply-sent:
         duty: Reply sent to the lead area

@@ -154,7 +154,7 @@ examples:
       - { when: { at: 2026-03-25, by: county-council, refer: rapid-review, answers: { long-term-impairment: It is too early to say. } } }
 
   front-sheet:
-    name: A notification can give more detail for the front sheet of the pack
+    name: A notification can give more detail for the case summary in the pack
     rules: [KE-F-02]
     review: rapid-review
     facts: { panel-notified: yes }
@@ -241,7 +241,7 @@ examples:
     from: notified
     given: [{ at: 2026-03-26, do: summaries-requested }, { involve: [hospitals] }]
     rows:
-      - { when: { by: hospitals, do: agency-summaries, answer: summary, answers: { key-events: [{ day: 2026-02-10, event: Seen in the emergency department., meaning: Admitted overnight., comment: No referral was made., subject-seen: yes, key-event: yes }] } }, then: { steps: { agency-summaries: met } } }
+      - { when: { by: hospitals, do: agency-summaries, answer: summary, answers: { key-events: [{ day: 2026-02-10, event: Seen in the emergency department., meaning: Admitted overnight., comment: No referral was made., subject-seen: yes }] } }, then: { steps: { agency-summaries: met } } }
       - { when: { by: hospitals, do: agency-summaries, answer: summary, answers: { key-events: [{ day: 2026-02-10, event: Missed a clinic appointment. }] } }, then: { marked: { note: none } } }
       - { name: An event needs a date, when: { by: hospitals, do: agency-summaries, answer: summary, answers: { key-events: [{ event: Missed a clinic appointment. }] } }, then: { refused: [input] } }
       - { name: An agency that holds nothing has no summary to write, when: { by: hospitals, do: agency-summaries, answer: nothing-held, without: [basic-facts, involvement, summary-learning, summary-action, summary-recommendations, died, good-enough] }, then: { marked: { note: none } } }
@@ -530,7 +530,7 @@ examples:
 
   report-holds-the-record:
     name: The outcome is not sent until the report records each point that the meeting must cover
-    rules: [KE-G-03, KE-G-04, KE-I-04, KE-I-05, KE-O-04]
+    rules: [KE-G-03, KE-G-04, KE-I-04, KE-O-04]
     from: notified
     given: [{ at: 2026-04-15, reach: outcome-to-panel, taking: { decision: none } }]
     rows:
@@ -539,7 +539,6 @@ examples:
       - { when: { sign off: the report, without: recommendations }, then: { refused: [KE-G-03] } }
       - { when: { sign off: the report, without: children-safe }, then: { refused: [KE-G-04] } }
       - { when: { sign off: the report, without: national-review-reasons }, then: { refused: [KE-I-04] } }
-      - { when: { sign off: the report, without: why-no-more-learning }, then: { refused: [KE-I-05] } }
       - { when: { sign off: the report, without: learning-spread }, then: { refused: [KE-O-04] } }
       - { when: { do: outcome-to-panel, without: the report }, then: { refused: [input], says: has not been signed off } }
       - { when: { sign off: the report } }
@@ -618,7 +617,7 @@ examples:
       - { facts: { panel-notified: yes }, when: { at: 2026-03-25, by: icb, refer: practice-review }, then: { refused: [KE-I-08] } }
 
   practice-review-front-sheet:
-    name: A referral to the Practice Review Group can give more detail for the front sheet of the pack
+    name: A referral to the Practice Review Group can give more detail for the case summary in the pack
     rules: [KE-E-10, KE-E-03]
     review: practice-review
     facts: { panel-notified: no }
@@ -660,8 +659,8 @@ examples:
       - { when: { decide: decision, option: lcspr, present: [practice-review-group/health], answers: { other-reviews: domestic } } }
       - { when: { decide: decision, option: lcspr, present: [practice-review-group/health], answers: { other-reviews: both } } }
       - { when: { decide: decision, option: lcspr, present: [practice-review-group/health], answers: { other-reviews: none } } }
-      - { when: { decide: decision, option: none, present: [practice-review-group/health], without: why-no-more-learning }, then: { refused: [KE-I-05] } }
-      - { when: { decide: decision, option: alternative, present: [practice-review-group/health], without: why-no-more-learning }, then: { refused: [KE-I-05] } }
+      - { when: { decide: decision, option: none, present: [practice-review-group/health], without: reasons }, then: { refused: [KE-I-08] } }
+      - { when: { decide: decision, option: alternative, present: [practice-review-group/health], without: why-no-more-learning }, then: { steps: { decision: met } } }
       - { when: { decide: decision, option: lcspr, present: [practice-review-group/health], without: why-no-more-learning }, then: { steps: { decision: met } } }
       - { when: { decide: decision, option: none, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: not asked, rationale-shared: open } } }
       - { when: { decide: decision, option: alternative, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: open, terms-drafted: open, published: waits } } }

@@ -2,16 +2,16 @@
 
 partnership: kent
 name: Kent Safeguarding Children Multi-Agency Partnership
-version: 7
+version: 8
 in force from: 2020-03-09
 changes: >-
-  Seventh version. There are fewer tasks and questions, and no deadline has changed.
-  One notice after a rapid review tells the agencies, the Executive Board and the family. Its email is unchanged.
-  Inviting a relative or practitioner and recording what they say is one task.
-  An agency summary asks about the facts and the agency's involvement in one question.
-  The report takes what happened from the referral, and starts its learning from the summaries. If there is no review, it asks about further learning once.
-  Every referral for a review starts with what happened.
-  No referral asks whether the national Panel was notified. A rapid review says that it was, and replaces an undecided referral to the Practice Review Group.
+  Eighth version. No deadline, decision or notice has changed.
+  Page 1 of the report says whether there was abuse or neglect, whether any impairment is likely to be long-term and whether a national review is needed.
+  The report's analysis starts empty, and no longer with the referrer's questions.
+  The reasons for a decision also say why there is no further learning, which is no longer a separate question.
+  A chronology no longer asks whether an event is key.
+  What an agency says that it holds is marked as its involvement.
+  A referral's hints refer to the case summary in the pack, which replaces the front sheet.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -329,8 +329,8 @@ reviews:
           cites: Framework, Duty to notify
           level: refuse
         long-term-impairment: { name: "Is any impairment likely to be long-term?", hint: "Consider this even if it is not obvious yet. A child who recovers may still have been seriously harmed.", takes: text }
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication, Actions]
     steps:
       national-notification:
@@ -419,7 +419,7 @@ reviews:
             hint: Add only the significant contacts. They are merged with those of the other agencies. A full chronology is not needed.
             takes: chronology
             for: summary
-            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }
+            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
           died:
             for: death-forms
             must be: yes
@@ -573,9 +573,11 @@ reviews:
             level: refuse
           reasons:
             name: Are the criteria for a local review met? Give your reasons
+            hint: If there is to be no practice review, say why there is no further learning to be gained.
             takes: text
             means: reasons for the decision
             rule: KE-I-04
+            also carries: [KE-I-05]
             says: Clear reasons must be given for the decision and for the recommendation on a national review.
             cites: Framework, Rapid Review meeting
             level: refuse
@@ -590,7 +592,7 @@ reviews:
           national-review-reasons: { name: What are the reasons for your view on a national review?, takes: text, rule: KE-I-04, replaced by: the report }
           why-no-more-learning:
             name: Why is there no further learning to be gained?
-            replaced by: the report
+            replaced by: the record
             takes: text
             for: [alternative, none]
             rule: KE-I-05
@@ -1181,6 +1183,7 @@ reviews:
       decided at: decision
       sent at: outcome-to-panel
       key events in: what-happened
+      summary: [abuse, long-term-impairment, national-review]
       sections:
         case-details:
           name: Case details
@@ -1193,7 +1196,7 @@ reviews:
         what-happened:
           name: What happened
           hint: Give the facts and their context in brief, without a long chronology.
-          drafted from: [died, seriously-harmed, abuse, what-happened, case-facts]
+          drafted from: [died, seriously-harmed, abuse, long-term-impairment, what-happened, case-facts]
           needs text: yes
           covers: [what-happened]
         immediate-safety:
@@ -1207,7 +1210,6 @@ reviews:
         analysis:
           name: Analysis
           hint: Explain why professionals made the decisions they did, how agencies worked together and whether any shortcomings are common. Include good practice and any themes from earlier reviews.
-          drafted from: [initial-assessment]
           covers: [why-decided, how-together, common-practice]
           optional: yes
         learning:
@@ -1267,8 +1269,8 @@ reviews:
           means: account of what happened
           rule: KE-E-10
         long-term-impairment: { name: "Is any impairment likely to be long-term?", hint: "Consider this even if it is not obvious yet. A child who recovers may still have been seriously harmed.", takes: text }
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     stages: [Decision, Review, Publication, Actions]
     steps:
       decision:
@@ -1300,8 +1302,8 @@ reviews:
             one of: { none: Neither, adult: A safeguarding adult review, domestic: A domestic homicide review, both: Both }
             personal: no
             rule: KE-E-11
-          reasons: { name: What are the reasons for the decision?, takes: text, means: reasons for the decision, rule: KE-I-08 }
-          why-no-more-learning: { name: Why is there no further learning to be gained?, takes: text, for: [alternative, none], rule: KE-I-05 }
+          reasons: { name: What are the reasons for the decision?, hint: "If there is to be no practice review, say why there is no further learning to be gained.", takes: text, means: reasons for the decision, rule: KE-I-08, also carries: [KE-I-05] }
+          why-no-more-learning: { name: Why is there no further learning to be gained?, takes: text, for: [alternative, none], rule: KE-I-05, replaced by: the record }
       commissioning-told:
         duty: National Panel notified of the decision to hold a practice review
         task: Notify the national Panel of the practice review
@@ -1677,7 +1679,7 @@ reviews:
         rule: SP-G-01
         answers: { given: Information provided, nothing-held: No information held }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, means: involvement of the agency, for: given }
         by: { answer: reply-due }
       reply-sent:
         duty: Reply sent to the lead area

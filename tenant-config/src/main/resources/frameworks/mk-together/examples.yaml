@@ -596,13 +596,12 @@ examples:
     then: { options: { recommendation: [lcspr, cle, nfa, learning-complete] } }
 
   report-holds-the-learning:
-    name: A child's outcome is not sent until the report gives the learning, and says why it is complete
-    rules: [MK-G-06, MK-I-06, MK-I-08]
+    name: A child's outcome is not sent until the report gives the learning and the good practice
+    rules: [MK-G-06, MK-I-08]
     from: child-referred
     given: [{ at: 2026-03-17, reach: national-panel-outcome, taking: { recommendation: learning-complete } }]
     rows:
       - { when: { sign off: the report, without: good-practice }, then: { refused: [MK-G-06] } }
-      - { when: { sign off: the report, without: why-complete }, then: { refused: [MK-I-06] } }
       - { when: { sign off: the report, without: immediate-learning }, then: { refused: [MK-I-08] } }
       - { when: { do: national-panel-outcome, without: the report }, then: { refused: [input], says: has not been signed off } }
       - { when: { sign off: the report } }
@@ -760,7 +759,7 @@ examples:
       - { when: { decide: recommendation, option: nfa, present: [director-adults, icb-chief-nurse, detective-inspector], without: immediate-learning }, then: { refused: [MK-I-08] } }
       - { when: { decide: recommendation, option: nfa, present: [director-adults, icb-chief-nurse, detective-inspector], without: good-practice }, then: { refused: [MK-G-06] } }
       - { when: { decide: recommendation, option: nfa, present: [director-adults, icb-chief-nurse, detective-inspector], without: reasons }, then: { refused: [MK-I-02] } }
-      - { when: { decide: recommendation, option: learning-complete, present: [director-adults, icb-chief-nurse, detective-inspector], without: why-complete }, then: { refused: [MK-I-06] } }
+      - { when: { decide: recommendation, option: learning-complete, present: [director-adults, icb-chief-nurse, detective-inspector], without: why-complete }, then: { vote: carried } }
       - { when: { decide: recommendation, option: sar, present: [director-adults, icb-chief-nurse, detective-inspector], without: why-complete }, then: { vote: carried } }
       - { when: { decide: recommendation, option: sar, present: { director-children: in the room, icb-chief-nurse: in the room, detective-inspector: in the room } }, then: { refused: [rule] } }
 
@@ -3161,38 +3160,38 @@ examples:
     then: { entries: { exercise-chronology: [cnwl 2025-09-01, tvp 2025-11-20] } }
 
   child-full-chronology-entry:
-    name: A chronology entry for a child's review can give the time, source and outcome, whether the person was seen and whether it is a key event
+    name: A chronology entry for a child's review can give the time, source and outcome, and whether the person was seen
     rules: [MK-L-01, MK-L-05, MK-M-05]
     from: child-referred
     given: [{ at: 2026-03-03, do: threshold-agreement, answer: strategy-meeting }, { involve: [tvp] }]
     rows:
       - { then: { steps: { papers-sent: open } } }
-      - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }, then: { entries: { child-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
+      - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes }] } }, then: { entries: { child-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
 
   adult-full-chronology-entry:
-    name: A chronology entry for an adult's review can give the time, source and outcome, whether the person was seen and whether it is a key event
+    name: A chronology entry for an adult's review can give the time, source and outcome, and whether the person was seen
     rules: [MK-L-01, MK-L-05, MK-M-05]
     from: adult-referred
     given: [{ involve: [tvp] }]
     rows:
       - { then: { steps: { papers-sent: open } } }
-      - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }, then: { entries: { adult-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
+      - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes }] } }, then: { entries: { adult-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
 
   death-full-chronology-entry:
-    name: A chronology entry for a domestic homicide review can give the time, source and outcome, whether the person was seen and whether it is a key event
+    name: A chronology entry for a domestic homicide review can give the time, source and outcome, and whether the person was seen
     rules: [MK-L-01, MK-L-05, MK-M-05]
     from: death-referred
     given: [{ involve: [tvp] }]
     rows:
       - { then: { steps: { papers-sent: open } } }
-      - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }, then: { entries: { death-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
+      - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes }] } }, then: { entries: { death-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
 
   exercise-full-chronology-entry:
     name: A chronology entry for a learning exercise can give the same details
     rules: [MK-L-01, MK-L-05]
     from: exercise-accepted
     given: [{ involve: [tvp] }]
-    when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }
+    when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes }] } }
     then: { entries: { exercise-chronology: [tvp 2025-11-20] } }
 
   of-value-to-the-partnership:

@@ -3,17 +3,18 @@
 
 partnership: mk-together
 name: MK Together
-version: 7
+version: 8
 in force from: 2024-10-01
 # The threshold document is reviewed every year (rule MK-U-01).
 to be reviewed by: 2025-10-01
 changes: >-
-  Seventh version. There are fewer tasks and questions, and no deadline or decision has changed.
-  Inviting a relative or practitioner and recording what they say is one task.
-  Every referral for a review starts with what happened. It names the line manager or Review Group member who agreed it, in one question.
-  A domestic homicide referral no longer asks whether the person was looked after or a care leaver. The panel is asked instead, if the person was young enough.
-  That referral now asks whether the person normally lived in Milton Keynes. If not, there is a task to tell the home area, which comes from suggested practice.
-  The rapid review report asks about further learning once.
+  Eighth version. No deadline, decision or notice has changed.
+  Page 1 of the report says whether there was abuse or neglect, and whether a national review is needed.
+  Good practice has its own section in the report, after the analysis.
+  The reasons for the panel's recommendation also say why there is no further learning, which is no longer a separate question.
+  A chronology no longer asks whether an event is key.
+  What an agency says that it holds is marked as its involvement.
+  A referral's hints refer to the case summary in the pack, which replaces the front sheet.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -927,8 +928,8 @@ reviews:
             internal-review: Internal incident review
             other: Another meeting or review
           personal: no
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form:
@@ -1046,8 +1047,8 @@ reviews:
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         also carries: [MK-L-05]
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }, for: return }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, means: involvement of the agency, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the child seen?" }, for: return }
         limits:
           - rule: MK-H-05
             says: Agency information is collated within 10 working days of the referral.
@@ -1133,9 +1134,11 @@ reviews:
           panel-suggested: { rule: MK-E-02, for: lcspr }
           reasons:
             name: What are the reasons for the panel's recommendation?
+            hint: If the rapid review has captured all the learning, say why there is no more to be gained.
             takes: text
             means: reasons for the decision
             rule: MK-I-01
+            also carries: [MK-I-06]
             says: The panel refers a child's case for a local child safeguarding practice review, a Collaborative Learning Exercise or no further action.
             cites: Thresholds, Appendix 1
             level: refuse
@@ -1164,7 +1167,7 @@ reviews:
             name: Why is there no further learning to be gained?
             takes: text
             for: learning-complete
-            replaced by: the report
+            replaced by: the record
             rule: MK-I-06
             says: The panel may decide against a full review if the rapid review has identified all the learning. It must give its reasons.
             cites: Thresholds, Threshold
@@ -1619,6 +1622,7 @@ reviews:
       decided at: [recommendation, scrutineer]
       sent at: national-panel-outcome
       key events in: what-happened
+      summary: [abuse, national-review]
       sections:
         case-details:
           name: Case details
@@ -1642,7 +1646,11 @@ reviews:
           optional: yes
         analysis:
           name: Analysis
-          hint: Explain why things happened as they did, and any themes from earlier reviews. Give the good practice that the panel found, or say that it found none.
+          hint: Explain why things happened as they did, and any themes from earlier reviews.
+          optional: yes
+        good-practice:
+          name: Good practice
+          hint: Give the good practice that the panel found, or say that it found none.
           drafted from: [good-practice]
         learning:
           name: Learning so far
@@ -1739,8 +1747,8 @@ reviews:
             internal-review: Internal incident review
             other: Another meeting or review
           personal: no
-        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form: { duty: Referral form sent to the MK Together Team, task: Send the referral form to the MK Together Team, done: Referral form received, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
@@ -1775,8 +1783,8 @@ reviews:
         answers: { return: Information returned, nothing-held: No information held, not-involved: Not involved }
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?", key-event: "Is this a key event?" }, for: return }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, means: involvement of the agency, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
       facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, done with: recommendation }
@@ -1839,15 +1847,17 @@ reviews:
           place: {}
           reasons:
             name: What are the reasons for the panel's recommendation?
+            hint: If the rapid review has captured all the learning, say why there is no more to be gained.
             takes: text
             means: reasons for the decision
             rule: MK-I-02
+            also carries: [MK-I-06]
             says: The panel refers an adult's case for a Safeguarding Adult Review, a Collaborative Learning Exercise or no further action.
             cites: Thresholds, Appendix 2
             level: refuse
           immediate-learning: { name: What immediate learning needs to be implemented?, hint: Enter “none” if there is none., takes: text, rule: MK-I-08 }
           good-practice: { name: What good practice can be shared?, hint: Enter “none” if there is none., takes: text, rule: MK-G-06 }
-          why-complete: { name: Why is there no further learning to be gained?, takes: text, for: learning-complete, rule: MK-I-06 }
+          why-complete: { name: Why is there no further learning to be gained?, takes: text, for: learning-complete, rule: MK-I-06, replaced by: the record }
       scrutineer:
         endorsement: Scrutineer's response
         task: Agree or challenge the recommendation
@@ -2234,8 +2244,8 @@ reviews:
           must be: no
           rule: MK-F-05
         lessons: { name: What lessons might there be for inter-agency working?, takes: text, when: { fact: dhr-route, is: referral }, rule: MK-F-05 }
-        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
     steps:
       referral-form: { duty: Referral form sent to the MK Together Team, task: Send the referral form to the MK Together Team, done: Referral form received, who: mk-together-team, done by referral: yes, rule: MK-F-15, limits: [{ rule: MK-H-01, within: 24 hours, of: professional-aware }] }
@@ -2267,8 +2277,8 @@ reviews:
         answers: { return: Information returned, nothing-held: No information held, not-involved: Not involved }
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?", key-event: "Is this a key event?" }, for: return }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, means: involvement of the agency, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
       facilitate: { duty: Rapid review facilitated with the panel, task: Facilitate the rapid review with the panel, done: Rapid review facilitated, who: mk-together-team, after: [begin], rule: MK-G-09, limits: [{ rule: MK-H-10, by: day 10, of: referral }], stage: Agency returns, done with: recommendation }
@@ -2784,8 +2794,8 @@ reviews:
         answers: { return: Information returned, nothing-held: No information held, not-involved: Not involved }
         reminders: { rule: MK-L-02, rungs: [{ working days before: 2 }, { working days after: 1, tells: review-group, of the agency that owes it: yes }] }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, for: return }
-          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?", key-event: "Is this a key event?" }, for: return }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files such as an individual management review, or do both.", takes: text, means: involvement of the agency, for: return }
+          chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event. You can leave this blank if your answer above covers everything., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?" }, for: return }
         set by case: The policy does not set a deadline.
         day set by: mk-together-team
       desktop-exercise: { duty: Desktop exercise held, task: Hold the desktop exercise, done: Desktop exercise held, event: the desktop exercise was held, who: review-group, after: [referral-to-members], met by: meeting, rule: MK-G-12, stage: Exercise }
@@ -3005,7 +3015,7 @@ reviews:
         rule: SP-G-01
         answers: { given: Information provided, nothing-held: No information held }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, means: involvement of the agency, for: given }
         by: { answer: reply-due }
       reply-sent:
         duty: Reply sent to the lead area

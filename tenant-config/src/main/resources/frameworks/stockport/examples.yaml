@@ -698,11 +698,11 @@ examples:
       - { when: { by: housing, do: chronologies, answer: not-involved, without: chronology }, then: { marked: { note: none } } }
 
   what-a-chronology-records:
-    name: An entry gives the date, event, source and outcome, and says whether the child was seen and whether it is a key event
+    name: An entry gives the date, event, source and outcome, and says whether the child was seen
     rules: [ST-L-02]
     from: malr
     given: [{ do: dates-circulated }, { involve: [housing] }]
-    when: { by: housing, do: chronologies, answer: chronology, answers: { chronology: [{ day: 2025-11-20, event: A home visit., source: The tenancy file., meaning: A repair was ordered., subject-seen: yes, key-event: no }] } }
+    when: { by: housing, do: chronologies, answer: chronology, answers: { chronology: [{ day: 2025-11-20, event: A home visit., source: The tenancy file., meaning: A repair was ordered., subject-seen: yes }] } }
     then: { marked: { note: none }, entries: { combined-chronology: [housing 2025-11-20] } }
 
   discussion-held:

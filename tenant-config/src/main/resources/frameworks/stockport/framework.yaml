@@ -3,18 +3,16 @@
 
 partnership: stockport
 name: Stockport Safeguarding Children Board
-version: 7
+version: 8
 in force from: 2014-04-15
 to be reviewed by: 2016-04-15
 changes: >-
-  Seventh version. A learning review has fewer tasks.
-  The administrator sends one request, which gives the terms of reference, period and dates that the panel decided. The panel must now give those terms, and a Word document is optional.
-  Each agency sends one return, with its chronology or to say that it was not involved. No one is chased once the review panel has agreed its findings.
-  One task records the discussion, the report, its sign-off, the recommendations and the actions. An integration must add the recommendations before it records the sign-off.
-  Each owner is emailed their action to accept, so nobody has a task to ask them.
-  Telling the family, inviting them and recording what they say are one task, as are inviting and hearing practitioners.
-  Form A asks what happened first. It no longer repeats the telephone number, or asks separately for the safeguarding lead's view.
-  A case is due at the next panel, or after two months if that is sooner. The same people make each decision.
+  Eighth version. No deadline, decision or notice has changed.
+  Page 1 of the report gives the type of incident.
+  The report's analysis no longer starts with the reason for the referral or the issues for the review. They move to what happened and to the decision.
+  A chronology no longer asks whether an event is key.
+  What an agency says that it holds is marked as its involvement.
+  A referral's hints refer to the case summary in the pack, which replaces the front sheet.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -364,8 +362,8 @@ reviews:
             address: { name: Address, takes: short text, means: address of someone in the case }
           or none: No other family or household members are known
         referrer-contact: { name: Your work address, takes: text }
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     measured by: [panel-decision]
     stages: [Agency returns, Decision, Review, Publication, Actions]
     steps:
@@ -891,7 +889,7 @@ reviews:
             for: chronology
             rule: ST-L-02
             takes: chronology
-            columns: { day: Date, event: What happened, source: Where it is recorded, meaning: Response or outcome, subject-seen: "Was the child seen?", key-event: "Is this a key event?" }
+            columns: { day: Date, event: What happened, source: Where it is recorded, meaning: Response or outcome, subject-seen: "Was the child seen?" }
         limits:
           - rule: ST-H-03
             says: The deadline for chronologies is set when the review dates are circulated.
@@ -1167,6 +1165,7 @@ reviews:
       decided at: [panel-decision, service-director-recommendation, chair-decision]
       sent at: [ofsted-and-panel-told, no-review-submitted]
       key events in: what-happened
+      summary: [incident-kind]
       signed off by: board-chair
       sections:
         case-details:
@@ -1180,7 +1179,7 @@ reviews:
         what-happened:
           name: What happened
           hint: Give the facts and their context in brief. Do not include a long chronology.
-          drafted from: [incident-kind, summary]
+          drafted from: [incident-kind, summary, reason]
         immediate-safety:
           name: Immediate safety
           hint: Say how this child and any other children are being kept safe now.
@@ -1192,7 +1191,7 @@ reviews:
         analysis:
           name: Analysis
           hint: Explain why things happened as they did. Include good practice and any themes from earlier reviews.
-          drafted from: [reason, issues, good-practice]
+          drafted from: [good-practice]
           optional: yes
         learning:
           name: Learning so far
@@ -1203,7 +1202,7 @@ reviews:
           name: Decision on a local review
           hint: Say what more could be learnt, or why nothing more can be.
           shows: decision
-          drafted from: [reasons, new-learning, proportionate-response]
+          drafted from: [reasons, new-learning, proportionate-response, issues]
         national-review:
           name: View on a national review
           hint: Say whether the case raises issues that are complex or of national importance, and why.
@@ -1244,7 +1243,7 @@ reviews:
         rule: SP-G-01
         answers: { given: Information provided, nothing-held: No information held }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, means: involvement of the agency, for: given }
         by: { answer: reply-due }
       reply-sent:
         duty: Reply sent to the lead area

@@ -288,8 +288,8 @@ reviews:
           level: warn
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
-        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication]
     steps:
       panel-notified:
@@ -325,7 +325,7 @@ reviews:
         level: remind
         answers: { given: Information provided, nothing-held: No information held }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, means: involvement of the agency, for: given }
         set by case: The law does not set a deadline. The partnership sets its own.
       decision:
         decision: Rapid review decision
@@ -623,6 +623,7 @@ reviews:
       decided at: decision
       sent at: outcome-sent
       key events in: what-happened
+      summary: [abuse]
       sections:
         case-details:
           name: Case details
@@ -725,8 +726,8 @@ reviews:
       facts: [person-name, born, incident-on, abuse, died, seriously-harmed, care-needs, working-together, lives-here]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
-        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     stages: [Agency returns, Decision, Review, Publication]
     steps:
       agency-facts:
@@ -743,7 +744,7 @@ reviews:
         level: remind
         answers: { given: Information provided, nothing-held: No information held }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, means: involvement of the agency, for: given }
         set by case: The law does not set a deadline. The partnership sets its own.
       decision:
         decision: Safeguarding adults review decision
@@ -1010,8 +1011,8 @@ reviews:
       facts: [person-name, born, incident-on, died, close-person]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
-        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text, means: how people are being kept safe }
-        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text, means: parallel proceedings }
+        present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
+        parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears in the case summary in the pack.", takes: text, means: parallel proceedings }
     stages: [Scoping, Decision, Review, Publication]
     steps:
       scoping:
@@ -1282,7 +1283,7 @@ reviews:
         rule: SP-G-01
         answers: { given: Information provided, nothing-held: No information held }
         asks:
-          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, for: given }
+          what-is-known: { name: What information does your agency hold?, hint: "Enter it here, attach files, or both.", takes: text, means: involvement of the agency, for: given }
         by: { answer: reply-due }
       reply-sent:
         duty: Reply sent to the lead area

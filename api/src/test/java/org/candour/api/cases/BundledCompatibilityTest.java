@@ -20,6 +20,7 @@ import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -124,6 +125,25 @@ class BundledCompatibilityTest {
     assertThat(chronology(former, stockport)).isEqualTo(chronology(current, stockport));
     assertThatThrownBy(() -> chronology(current + ", 'happened-on': '2026-01-15'", stockport))
         .as("one of two dates is never dropped silently")
+        .isInstanceOf(InvalidRequestException.class);
+  }
+
+  @Test
+  void takes_a_key_event_that_a_chronology_no_longer_asks_about() throws IOException {
+    Framework stockport = newest("stockport");
+    Field asked =
+        stockport.pathways().stream()
+            .flatMap(ReviewType::questions)
+            .filter(field -> field.id().equals("chronology"))
+            .findFirst()
+            .orElseThrow();
+    String row = "'day': '2026-01-14', 'event': 'A visit', ";
+
+    assertThat(asked.parts()).noneMatch(part -> part.field().id().equals(Chronology.KEY_EVENT));
+    assertThat(chronology(row + "'key-event': true", stockport).values())
+        .singleElement()
+        .satisfies(answer -> assertThat(asked.validate(answer)).isEmpty());
+    assertThatThrownBy(() -> chronology(row + "'main-event': true", stockport))
         .isInstanceOf(InvalidRequestException.class);
   }
 
@@ -254,7 +274,7 @@ class BundledCompatibilityTest {
     ids.add(path + " takes " + (kind == FieldKind.PERSON ? FieldKind.TEXT : kind));
     field.none().ifPresent(none -> ids.add(path + "=none"));
     field.options().forEach(option -> ids.add(path + "=" + option.id()));
-    field.parts().forEach(part -> addField(path, part.field(), ids));
+    Chronology.acceptedParts(field).forEach(part -> addField(path, part.field(), ids));
   }
 
   private static Framework newest(String partnership) {

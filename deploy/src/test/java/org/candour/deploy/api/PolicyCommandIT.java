@@ -66,7 +66,7 @@ class PolicyCommandIT {
   @Test
   void is_validated_compared_and_its_examples_are_run_without_a_service() throws Exception {
     String policy = file("framework.yaml", text);
-    file("examples.yaml", BundledFrameworks.examplesText(new PartnershipId("stockport"), 7));
+    file("examples.yaml", BundledFrameworks.examplesText(new PartnershipId("stockport"), 8));
     policy(0, "No errors in " + policy, "check", policy);
     policy(0, " examples pass.", "examples", policy);
     String other = file("other.yaml", text.replaceFirst("(\n  referral: Form) A", "$1 B"));
@@ -81,7 +81,7 @@ class PolicyCommandIT {
     String day = "2098-05-01";
     policy(
         1,
-        "This text is the same as version 7. Make a change first.",
+        "This text is the same as version 8. Make a change first.",
         "propose",
         same,
         "--from",

@@ -135,8 +135,8 @@ class KentReportTest {
             "What immediate safeguarding arrangements are in place for any children involved?",
             "What action has already been taken?",
             "How will the learning be shared?",
-            "Why is there no further learning to be gained?",
-            "What are the reasons for your view on a national review?");
+            "What are the reasons for your view on a national review?")
+        .doesNotContain("Why is there no further learning to be gained?");
     assertThat(undecided().missingSections())
         .extracting(ReportSection::id)
         .contains("what-happened", "immediate-safety", "learning", "national-review");

@@ -109,6 +109,20 @@ public final class Chronology {
     return new GroupSubfield(field, id.equals(DAY) || id.equals(EVENT));
   }
 
+  /**
+   * Returns the cells that a row of a list or chronology may have. Released clients send {@link
+   * #KEY_EVENT} even to a chronology that no longer asks for it.
+   */
+  public static List<GroupSubfield> acceptedParts(Field field) {
+    if (field.kind() != FieldKind.CHRONOLOGY
+        || field.parts().stream().anyMatch(part -> part.field().id().equals(KEY_EVENT))) {
+      return field.parts();
+    }
+    List<GroupSubfield> parts = new ArrayList<>(field.parts());
+    parts.add(part(KEY_EVENT, "Key event"));
+    return parts;
+  }
+
   /** Whether a field is a chronology that asks if the subject was seen. */
   public static boolean asksWhoSeen(Field field) {
     return field.kind() == FieldKind.CHRONOLOGY

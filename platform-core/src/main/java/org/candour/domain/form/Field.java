@@ -279,7 +279,8 @@ public record Field(
     if (part.equals(Chronology.WHO_SEEN) && Chronology.asksWhoSeen(this)) {
       return false;
     }
-    return parts.stream().noneMatch(groupSubfield -> groupSubfield.field().id().equals(part));
+    return Chronology.acceptedParts(this).stream()
+        .noneMatch(known -> known.field().id().equals(part));
   }
 
   private Optional<Reason> validate(int number, GroupSubfield part, Map<String, Value> row) {

@@ -235,7 +235,10 @@ public final class YamlSection {
     return text.text().equals("yes");
   }
 
-  /** Whether this section, or any within it, has one of these words as a key or a value. */
+  /**
+   * Whether this section, or any within it, has one of these words as a key or a value. A word such
+   * as {@code report.summary} is a key directly within another.
+   */
   public boolean hasAnywhere(List<String> sought) {
     return hasAnywhere(keys, Set.copyOf(sought));
   }
@@ -245,13 +248,25 @@ public final class YamlSection {
       return mapping.entries().entrySet().stream()
           .anyMatch(
               entry ->
-                  sought.contains(entry.getKey()) || hasAnywhere(entry.getValue().value(), sought));
+                  sought.contains(entry.getKey())
+                      || hasChild(entry.getKey(), entry.getValue().value(), sought)
+                      || hasAnywhere(entry.getValue().value(), sought));
     }
     if (node instanceof YamlNode.Text text) {
       return sought.contains(text.text());
     }
     return node instanceof YamlNode.Items list
         && list.items().stream().anyMatch(item -> hasAnywhere(item, sought));
+  }
+
+  private static boolean hasChild(String parent, YamlNode node, Set<String> sought) {
+    return node instanceof YamlNode.Keys mapping
+        && sought.stream()
+            .anyMatch(
+                word ->
+                    word.startsWith(parent)
+                        && word.startsWith(".", parent.length())
+                        && mapping.entries().containsKey(word.substring(parent.length() + 1)));
   }
 
   public List<String> strings(String key) {

@@ -132,7 +132,7 @@ public record JsonAnswerParser(Map<String, List<Field>> fields) {
 
   private static Optional<Map<String, Value>> row(Field group, JsonNode entry) {
     Map<String, Value> row = new LinkedHashMap<>();
-    for (GroupSubfield part : group.parts()) {
+    for (GroupSubfield part : Chronology.acceptedParts(group)) {
       Optional<JsonNode> sent = cell(group, entry, part.field().id());
       Optional<Value> value = sent.flatMap(node -> read(part.field(), node));
       if (sent.isPresent() && value.isEmpty()) {
