@@ -15,56 +15,58 @@
 #if($foreach.last)#field('end')#end</w:p>
 #end
 #elseif($kind == 'Words')
-#paragraph('Normal' $block.keepWithNext() $block.id() $passage.text())
+#paragraph($report.textStyle($block) $block.keepWithNext() $block.id() $passage.text())
 #elseif($kind == 'RunIn')
-<w:p><w:pPr>#flow('Normal' $block.keepWithNext() $block.id())</w:pPr>#run($passage.bold() true)#run($passage.rest() false)</w:p>
+<w:p><w:pPr>#flow($report.textStyle($block) $block.keepWithNext() $block.id())</w:pPr>#run($passage.bold() true)#run($passage.rest() false)</w:p>
 #elseif($kind == 'Verdict')
-<w:p><w:pPr>#flow('Lead' false $block.id())</w:pPr>#run($passage.text() true)#if($passage.detail() != '')<w:r><w:br/></w:r>#run($passage.detail() false)#end</w:p>
+<w:p><w:pPr>#flow('Lead' $block.keepWithNext() $block.id())#indent()</w:pPr>#run($passage.text() true)#if($passage.detail() != '')<w:r><w:br/></w:r>#run($passage.detail() false)#end</w:p>
 #elseif($kind == 'ClosingNote')
-<w:p><w:pPr>#flow('Note' false $block.id())<w:pBdr><w:top w:val="single" w:sz="6" w:space="7" w:color="CECECE"/></w:pBdr></w:pPr>#run($passage.text().bold() true)#run($passage.text().rest() false)</w:p>
+<w:p><w:pPr>#flow('Note' false $block.id())<w:pBdr><w:top w:val="single" w:sz="4" w:space="5" w:color="CFD4D8"/></w:pBdr></w:pPr>#run($passage.text().bold() true)#run($passage.text().rest() false)</w:p>
 #elseif($kind == 'Numbered')
 #foreach($item in $lists.add($passage.plain()))
 #set($runIn = $passage.items().get($foreach.index))
-<w:p><w:pPr>#flow('ListParagraph' false '')<w:numPr><w:ilvl w:val="0"/><w:numId w:val="$item.numbering()"/></w:numPr></w:pPr>#run($runIn.bold() true)#run($runIn.rest() false)</w:p>
+<w:p><w:pPr>#flow('ListParagraph' false '')<w:numPr><w:ilvl w:val="0"/><w:numId w:val="$item.numbering()"/></w:numPr>#listIndent(0)</w:pPr>#run($runIn.bold() true)#run($runIn.rest() false)</w:p>
 #end
-#elseif($kind == 'Labelled' || $kind == 'Facts')
-#foreach($text in $report.texts($passage))#paragraph('Normal' false '' $text)#end
+#elseif($kind == 'Labelled')
+#parse('word/report/labelled.xml')
+#elseif($kind == 'Facts')
+#parse('word/report/facts.xml')
 #elseif($kind == 'StatusTable')
 #parse('word/report/status-table.xml')
 #elseif($kind == 'Answer')
 #paragraph($minor true $block.id() $passage.question())
-#if($passage.text() != '')#paragraph('Normal' false '' $passage.text())#end
+#if($passage.text() != '')#paragraph($report.textStyle($block) false '' $passage.text())#end
 #elseif($kind == 'Subheading')
 #paragraph($minor true $block.id() $passage.text())
 #elseif($kind == 'Items')
 #foreach($item in $lists.add($passage))
-<w:p><w:pPr>#if($foreach.first)#flow('ListParagraph' false $block.id())#else#flow('ListParagraph' false '')#end<w:numPr><w:ilvl w:val="$item.depth()"/><w:numId w:val="$item.numbering()"/></w:numPr></w:pPr>#run($item.text() false)</w:p>
+<w:p><w:pPr>#if($foreach.first)#flow('ListParagraph' false $block.id())#else#flow('ListParagraph' false '')#end<w:numPr><w:ilvl w:val="$item.depth()"/><w:numId w:val="$item.numbering()"/></w:numPr>#listIndent($item.depth())</w:pPr>#run($item.text() false)</w:p>
 #end
 #elseif($kind == 'Points')
-#foreach($point in $passage.texts())#if($foreach.first)#paragraph('ListBullet' false $block.id() $point)#else#paragraph('ListBullet' false '' $point)#end#end
+#foreach($point in $passage.texts())<w:p><w:pPr>#if($foreach.first)#flow('ListBullet' false $block.id())#else#flow('ListBullet' false '')#end#listIndent(0)</w:pPr>#run($point false)</w:p>#end
 #elseif($kind == 'Picture')
 #set($image = $report.picture($block))
-<w:p><w:pPr>#flow('Normal' false $block.id())</w:pPr>#parse('word/image.xml')</w:p>
+<w:p><w:pPr>#flow($report.textStyle($block) false $block.id())</w:pPr>#parse('word/image.xml')</w:p>
 #elseif($kind == 'KeyFigures')
 #gapStartingPage($block.id())
 #foreach($figures in $passage.rows())
 #set($widths = $report.equalWidths($figures.size()))
 <w:tbl>#grid($widths 160 200)<w:tr><w:trPr><w:cantSplit/></w:trPr>
 #foreach($figure in $figures)
-<w:tc><w:tcPr><w:tcW w:w="$widths.get(0)" w:type="dxa"/>#if(!$foreach.first)<w:tcBorders>#rule('left' 48 'FFFFFF')</w:tcBorders>#end#fill('E8F1F8')</w:tcPr>#paragraph('KeyFigure' false '' $figure.value())#paragraph('Normal' false '' $figure.caption())</w:tc>
+<w:tc><w:tcPr><w:tcW w:w="$widths.get(0)" w:type="dxa"/>#if(!$foreach.first)<w:tcBorders>#rule('left' 48 'FFFFFF')</w:tcBorders>#end#fill('EAF1F7')</w:tcPr>#paragraph('KeyFigure' false '' $figure.value())#paragraph('Normal' false '' $figure.caption())</w:tc>
 #end
 </w:tr></w:tbl>#gap()
 #end
 #elseif($kind == 'Panel')
 #gapStartingPage($block.id())
-<w:tbl>#grid([9866] 140 240)<w:tr>#if($block.isShort())<w:trPr><w:cantSplit/></w:trPr>#end<w:tc><w:tcPr><w:tcW w:w="9866" w:type="dxa"/><w:tcBorders>#rule('left' 32 '1D70B8')</w:tcBorders>#fill('F4F8FB')</w:tcPr>
+<w:tbl>#grid([9866] 160 283)<w:tr>#if($block.isShort())<w:trPr><w:cantSplit/></w:trPr>#end<w:tc><w:tcPr><w:tcW w:w="9866" w:type="dxa"/><w:tcBorders>#rule('left' 34 '0F385C')</w:tcBorders>#fill('EAF1F7')</w:tcPr>
 #if($passage.title() != '')
-<w:p><w:pPr><w:pStyle w:val="$minor"/><w:keepNext w:val="0"/></w:pPr>#run($passage.title() false)<w:r><w:rPr><w:b w:val="0"/><w:color w:val="484949"/><w:sz w:val="19"/></w:rPr><w:t xml:space="preserve">  $passage.detail()</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="$minor"/><w:keepNext w:val="0"/><w:spacing w:before="0"/></w:pPr>#run($passage.title() false)<w:r><w:rPr><w:b w:val="0"/><w:color w:val="505A5F"/><w:sz w:val="19"/></w:rPr><w:t xml:space="preserve">  $passage.detail()</w:t></w:r></w:p>
 #elseif($passage.detail() != '')
 #paragraph('Note' false '' $passage.detail())
 #end
 #foreach($block in $block.children())#parse('word/report/block.xml')#end
-</w:tc></w:tr></w:tbl>#gap()
+#join()</w:tc></w:tr></w:tbl>#gap()
 #elseif($kind == 'Bars')
 ## A bar is a shaded tab, so dragging its tab stop changes its length.
 #foreach($bar in $passage.bars())
@@ -77,19 +79,9 @@
 #end
 </w:tbl>#gap()
 #elseif($kind == 'Table')
-#set($widths = $report.widths($passage, $block))
-#set($numeric = $passage.numericColumns())
-#set($cellStyle = $report.cellStyle($passage))
-#set($short = $block.isShort())
-#foreach($cells in $passage.rows())
-#set($row = $foreach.index)
-#set($together = $short && $foreach.hasNext)
-#@tablePart($block.rowId($row) $foreach.first)#grid($widths 0 0 $passage.name())
-#if($passage.hasHeads())<w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>#foreach($head in $passage.heads())#cell($foreach.index $head true true)#end</w:tr>#end
-#end
-<w:tr>#if($report.fitsOnPage($cells))<w:trPr><w:cantSplit/></w:trPr>#end#foreach($head in $passage.heads())#cell($foreach.index $passage.cell($row, $foreach.index) $passage.isTotal($row) $together)#end</w:tr>
-#end
-</w:tbl>#gap()
+#parse('word/report/table.xml')
+#elseif($kind == 'Urgent')
+<w:p><w:pPr>#flow($report.textStyle($block) false $block.id())</w:pPr>#coloured($passage.text() 'B4260F' true)</w:p>
 #else
-#paragraph($kind $block.keepWithNext() $block.id() $passage.text())
+<w:p><w:pPr>#flow($kind $block.keepWithNext() $block.id())#indent()</w:pPr>#run($passage.text() false)</w:p>
 #end

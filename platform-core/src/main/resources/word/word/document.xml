@@ -28,6 +28,6 @@
 <w:p/>
 #end
 #end
-<w:sectPr><w:headerReference w:type="default" r:id="header"/><w:footerReference w:type="default" r:id="footer"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1247" w:right="1134" w:bottom="1134" w:left="1134" w:header="567" w:footer="567" w:gutter="0"/></w:sectPr>
+#parse('word/section.xml')
 </w:body>
 </w:document>

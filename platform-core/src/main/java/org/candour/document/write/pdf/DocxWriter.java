@@ -32,6 +32,8 @@ public final class DocxWriter {
       "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 
   private static final String FOLDER = "word/";
+  private static final String BODY = "word/document.xml";
+  private static final String REPORT_BODY = "report/document.xml";
 
   /**
    * The templates of the package's parts. The content types part must come first, and the numbering
@@ -42,28 +44,18 @@ public final class DocxWriter {
           "[Content_Types].xml",
           "_rels/.rels",
           "docProps/core.xml",
-          "word/document.xml",
+          BODY,
           "word/_rels/document.xml.rels",
           "word/styles.xml",
           "word/numbering.xml",
           "word/settings.xml",
           "word/header.xml",
-          "word/footer.xml");
-
-  /** The templates that a {@link ReportStyle} replaces. */
-  private static final Map<String, String> REPORT_PARTS =
-      Map.of(
-          "word/document.xml",
-          "report/document.xml",
-          "word/styles.xml",
-          "report/styles.xml",
+          "word/first-header.xml",
           "word/footer.xml",
-          "report/footer.xml",
-          "word/header.xml",
-          "report/header.xml");
+          "word/first-footer.xml");
 
   /** The width between the margins, in twentieths of a point. */
-  private static final int TEXT_WIDTH = 9638;
+  private static final int TEXT_WIDTH = 9866;
 
   /** A fixed timestamp, so that the same paper always gives the same bytes. */
   private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
@@ -176,6 +168,7 @@ public final class DocxWriter {
     WordLists lists = new WordLists();
     context.put("lists", lists);
     boolean report = paper.isReport();
+    context.put("plain", !report);
     if (report) {
       context.put("report", new WordReport(paper, images));
     } else {
@@ -195,7 +188,7 @@ public final class DocxWriter {
       entry.setTimeLocal(ENTRY_TIME);
       zip.putNextEntry(entry);
       templates
-          .getTemplate(FOLDER + (report ? REPORT_PARTS.getOrDefault(part, part) : part), "UTF-8")
+          .getTemplate(FOLDER + (report && part.equals(BODY) ? REPORT_BODY : part), "UTF-8")
           .merge(context, text);
       text.flush();
       zip.closeEntry();
@@ -228,10 +221,13 @@ public final class DocxWriter {
         .ifPresent(
             letterhead -> {
               pieces.add(paragraph("Sender", letterhead.organisation()));
-              pieces.add(paragraph("SenderContact", String.join("\n", letterhead.contact())));
+              pieces.add(paragraph("SenderContact", letterhead.contactLine()));
             });
     paper.addressBlock().forEach(text -> pieces.add(paragraph("Normal", text)));
     pieces.add(paragraph(paper.isLetter() ? "Subject" : "Heading1", paper.title()));
+    if (!paper.styleOrPlain().subtitle().isEmpty()) {
+      pieces.add(paragraph("Subtitle", paper.styleOrPlain().subtitle()));
+    }
     for (Passage passage : PlainPassages.of(paper.passages())) {
       if (passage instanceof Passage.Words words) {
         pieces.add(paragraph("Normal", words.text()));

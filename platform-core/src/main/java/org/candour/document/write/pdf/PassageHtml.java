@@ -224,7 +224,7 @@ final class PassageHtml {
           .append(row.isMain() ? "\" class=\"main\"" : "\"");
       out.append(block.isShortRow(index) ? ">" : " style=\"page-break-inside: auto\">");
       out.append("<th scope=\"row\" class=\"label\"")
-          .append(TableHtml.millimetres(block.labelWidth()))
+          .append(TableHtml.paddedTo(block.labelWidth()))
           .append('>');
       if (row.bold()) {
         runIn("p", new Passage.RunIn(row.label(), ""));

@@ -2,7 +2,6 @@ package org.candour.document.write.pdf;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /**
  * Changes every text in a passage, such as to withhold words, and keeps its layout. Labels, notes
@@ -131,8 +130,7 @@ public record PassageRewriter(UnaryOperator<String> change) {
                     new TableLayout.Column(
                         text(column.head()), column.percent(), column.rightAligned()))
             .toList(),
-        IntStream.range(0, table.rows().size())
-            .mapToObj(table::row)
+        table.layout().rows().stream()
             .map(
                 row ->
                     new TableLayout.Row(row.kind(), row.cells().stream().map(this::cell).toList()))

@@ -218,6 +218,10 @@ public record ReportBlock(
     return width == PAGE_WIDTH ? LABEL_WIDTH : LABEL_WIDTH - PANEL_INSET;
   }
 
+  boolean isBesideLabel() {
+    return width <= PAGE_WIDTH - LABEL_WIDTH;
+  }
+
   /** The widths of a row of facts in millimetres. The second lines up with labelled answers. */
   public List<Integer> factWidths() {
     int first = width * LABEL_WIDTH / PAGE_WIDTH;

@@ -71,7 +71,7 @@ record TableHtml(StringBuilder out) {
       int width = widths.stream().limit(row.size()).mapToInt(Integer::intValue).sum();
       out.append("<table class=\"whole\"").append(millimetres(width)).append("><tbody><tr>");
       for (int i = 0; i < row.size(); i++) {
-        element("th", " scope=\"col\"" + millimetres(widths.get(i)), row.get(i).label());
+        element("th", " scope=\"col\"" + paddedTo(widths.get(i)), row.get(i).label());
       }
       out.append("</tr><tr>");
       for (Passage.Facts.Fact fact : row) {
@@ -79,6 +79,11 @@ record TableHtml(StringBuilder out) {
       }
       out.append("</tr></tbody></table>");
     }
+  }
+
+  /** The library adds the padding of a label, which is 3mm, to a width that is not a share. */
+  static String paddedTo(int width) {
+    return millimetres(width - 3);
   }
 
   static String millimetres(int width) {

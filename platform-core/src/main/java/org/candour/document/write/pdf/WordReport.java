@@ -13,8 +13,6 @@ public final class WordReport {
   /** The width between the margins, in twentieths of a point. */
   private static final int TEXT_WIDTH = 9866;
 
-  private static final int PANEL_WIDTH = TEXT_WIDTH - 480;
-
   private static final PdfPrinter PRINTER = new PdfPrinter();
 
   private final GeneratedPaper paper;
@@ -42,11 +40,16 @@ public final class WordReport {
         pictures.put(block.id(), image);
       }
       addPictures(block.children(), images);
+      if (block.passage() instanceof Passage.Labelled labelled) {
+        for (int row = 0; row < labelled.rows().size(); row++) {
+          addPictures(block.inRow(row), images);
+        }
+      }
     }
   }
 
   public ReportStyle style() {
-    return paper.style().orElseThrow();
+    return paper.styleOrPlain();
   }
 
   public CoverSizes coverSizes() {
@@ -82,8 +85,33 @@ public final class WordReport {
   }
 
   public List<Integer> widths(Passage.Table table, ReportBlock block) {
-    int width = blocks.contains(block) ? TEXT_WIDTH : PANEL_WIDTH;
-    return ColumnWidths.inReport(table).stream().map(percent -> width * percent / 100).toList();
+    return table.columns().stream()
+        .map(column -> twips(block.width()) * column.percent() / 100)
+        .toList();
+  }
+
+  public List<Integer> labelledWidths(ReportBlock block) {
+    return List.of(twips(block.labelWidth()), twips(block.width() - block.labelWidth()));
+  }
+
+  public List<Integer> factWidths(ReportBlock block) {
+    return block.factWidths().stream().map(WordReport::twips).toList();
+  }
+
+  private static int twips(int millimetres) {
+    return TEXT_WIDTH * millimetres / ReportBlock.PAGE_WIDTH;
+  }
+
+  public boolean indents(ReportBlock block) {
+    return style().hasMargin() && block.fitsBesideMargin();
+  }
+
+  /** Returns the id of the style of a block's ordinary paragraphs. */
+  public String textStyle(ReportBlock block) {
+    if (indents(block)) {
+      return "Indented";
+    }
+    return block.isBesideLabel() ? "Answer" : "Normal";
   }
 
   public List<Integer> statusWidths() {
@@ -100,12 +128,11 @@ public final class WordReport {
     return FittedTables.staysOnOnePage(row);
   }
 
-  public String cellStyle(Passage.Table table) {
+  public String cellStyle(Passage.Table table, TableLayout.Row row) {
+    if (row.opensGroup()) {
+      return "TableGroup";
+    }
     return ColumnWidths.isDense(table) ? "TableSmall" : "TableText";
-  }
-
-  public List<String> texts(Passage passage) {
-    return PlainPassages.texts(passage).toList();
   }
 
   public List<String> lines(String text) {

@@ -98,7 +98,7 @@ class DocxWriterTest {
           "en-GB",
           document.getStyle().getDocDefaults().getRPrDefault().getRPr().getLangArray(0).getVal());
       assertEquals("OFFICIAL-SENSITIVE", document.getHeaderList().get(0).getText().strip());
-      assertTrue(document.getFooterList().get(0).getText().startsWith("Page 1 of 1"));
+      assertTrue(document.getFooterList().get(0).getText().strip().startsWith("Page 1 of 1"));
     }
   }
 

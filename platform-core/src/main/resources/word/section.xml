@@ -1,0 +1,2 @@
+## The pages' size, margins, headers and footers. A cover is a section of its own.
+<w:sectPr><w:headerReference w:type="default" r:id="header"/><w:headerReference w:type="first" r:id="first-header"/><w:footerReference w:type="default" r:id="footer"/><w:footerReference w:type="first" r:id="first-footer"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1020" w:right="1020" w:bottom="960" w:left="1020" w:header="450" w:footer="420" w:gutter="0"/>#if($paper.firstHeader() != $paper.styleOrPlain().header())<w:titlePg/>#end</w:sectPr>

@@ -1,0 +1,1 @@
+#parse('word/word/footer.xml')

@@ -1,0 +1,2 @@
+#set($running = $paper.firstHeader())##
+#parse('word/running-header.xml')
