@@ -153,7 +153,7 @@ class OrdinaryBusinessTest {
     assertThat(item(done(move(grant, AYE, AYE, AYE, AYE, AYE)), grant).motions())
         .extracting(BusinessView.Motion::result)
         .containsExactly("Lost", "Carried");
-    assertThat(minutes()).contains("Motion: lost", "Against: fire; probation", "all 5");
+    assertThat(minutes()).contains("Motion lost", "Against: fire and probation", "all 5");
     assertRefused(change(grant, "Grant", true, ""), "after a vote");
   }
 
@@ -328,7 +328,7 @@ class OrdinaryBusinessTest {
         by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "And?")),
         "before the meeting starts");
     done(by("clerk", new BusinessCommand.AnswerQuestion(sequence, "Because.")));
-    assertThat(minutes()).contains("Question from Pat Orr", "Response: Because.");
+    assertThat(minutes()).contains("Question from Pat Orr", "Because.");
     assertThat(casework.lists().search(CLERK, "Pat Orr", 1).meetings().rows())
         .extracting(SearchResults.MeetingMatch::meeting)
         .contains(meeting);

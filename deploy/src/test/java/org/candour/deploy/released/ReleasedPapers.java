@@ -46,7 +46,8 @@ final class ReleasedPapers {
   /** She is on the panel, but may not read the case that its minutes are about. */
   private static final TenantUser MEMBER = user("mk-together", "helen-marsh");
 
-  private static final String CASE_MEETING = "01mbcxvxzt36q7xkzcvmzr513b";
+  static final String CASE_MEETING = "01mbcxvxzt36q7xkzcvmzr513b";
+  static final String BUSINESS_MEETING = "01mbcxwkc8vzc2ywwqk5xtgz59";
   private static final PackTarget SENT_PACK =
       new PackTarget.OfMeeting("lcrp", "01mbcxvn1kbhfm5hm5av91j7n6");
 
@@ -79,7 +80,7 @@ final class ReleasedPapers {
             "minutes-of-a-withheld-case",
             minutes(MEMBER, "lcrp", CASE_MEETING),
             "minutes-of-other-business",
-            minutes(MANAGER, "csp", "01mbcxwkc8vzc2ywwqk5xtgz59"));
+            minutes(MANAGER, "csp", BUSINESS_MEETING));
     Map<String, String> words = new TreeMap<>();
     for (Map.Entry<String, GeneratedPaper> paper : papers.entrySet()) {
       words.put(paper.getKey() + ".pdf.txt", asPdf(paper.getValue()));

@@ -40,6 +40,7 @@ class ReleasedPapersTest {
 
       assertSameWordsAsReleased(papers.printAll());
       assertErasureReaches(papers);
+      new ConfirmedMinutes(installation).assertOnlyErasureChangesThem();
     }
   }
 

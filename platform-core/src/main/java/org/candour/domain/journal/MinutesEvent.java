@@ -1,5 +1,6 @@
 package org.candour.domain.journal;
 
+import java.util.HashMap;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
@@ -16,8 +17,27 @@ public sealed interface MinutesEvent extends JournalEvent {
   @Stored("minutes-sent")
   record MinutesSent(String meeting, PersonId chair, Map<String, Value> answers)
       implements MinutesEvent {
+    /**
+     * The answer key for the number of their layout, which is 1 if it is absent. No section has
+     * this id, so an earlier release ignores it.
+     */
+    public static final String LAYOUT = "minutes-layout";
+
     public MinutesSent {
       answers = Map.copyOf(answers);
+    }
+
+    public long layout() {
+      return answers.getOrDefault(LAYOUT, new Value.NotKnown()).open() instanceof Value.Whole number
+          ? number.amount()
+          : 1;
+    }
+
+    /** Returns the additional text, by section. */
+    public Map<String, Value> texts() {
+      Map<String, Value> texts = new HashMap<>(answers);
+      texts.remove(LAYOUT);
+      return texts;
     }
   }
 

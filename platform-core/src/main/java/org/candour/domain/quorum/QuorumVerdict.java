@@ -16,6 +16,9 @@ public record QuorumVerdict(
     String message,
     List<QuorumRequirement> needs,
     List<UncountedAttendee> notCounted) {
+  /** How the explanation of an unmet quorum begins. */
+  public static final String NOT_QUORATE = "Not quorate";
+
   static final String NOT_SET = "Quorum is not set in the policy.";
 
   public QuorumVerdict {
@@ -66,7 +69,7 @@ public record QuorumVerdict(
 
   private static String explain(boolean met, List<QuorumRequirement> needs) {
     List<String> sentences = new ArrayList<>();
-    sentences.add((met ? "Quorate" : "Not quorate") + headline(needs) + ".");
+    sentences.add((met ? "Quorate" : NOT_QUORATE) + headline(needs) + ".");
     needs.stream()
         .filter(n -> met ? !n.representative() : !n.met())
         .map(QuorumRequirement::message)

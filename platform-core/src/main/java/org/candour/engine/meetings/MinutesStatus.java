@@ -26,6 +26,7 @@ public record MinutesStatus(List<Submission> sent) {
    *
    * @param sequence the sequence number of its entry
    * @param texts the text written in addition to the recorded facts, by section
+   * @param layout the number of the layout whose words they keep
    * @param answer the chair's response; empty if it is pending or the minutes were sent again
    */
   public record Submission(
@@ -34,6 +35,7 @@ public record MinutesStatus(List<Submission> sent) {
       PersonId by,
       PersonId chair,
       Map<String, Value> texts,
+      long layout,
       Optional<ChairResponse> answer) {
     public Submission {
       texts = Map.copyOf(texts);
@@ -64,7 +66,8 @@ public record MinutesStatus(List<Submission> sent) {
                 entry.metadata().recorded(),
                 entry.metadata().by().person(),
                 minutesSent.chair(),
-                minutesSent.answers(),
+                minutesSent.texts(),
+                minutesSent.layout(),
                 Optional.empty()));
       } else if (entry.effective()
           && entry.event() instanceof MinutesAnswered minutesAnswered
@@ -88,6 +91,7 @@ public record MinutesStatus(List<Submission> sent) {
         sent.by(),
         sent.chair(),
         sent.texts(),
+        sent.layout(),
         Optional.of(
             new ChairResponse(
                 minutesAnswered.confirmed(),

@@ -37,7 +37,7 @@ record MinutesValidator(
       result.addViolation(MinutesConfirmers.refusal());
     }
     minutesSent
-        .answers()
+        .texts()
         .forEach(
             (part, text) ->
                 narrative(part, "Text of the minutes")

@@ -21,27 +21,30 @@ public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
 
   /** Describes the quorum under the body's general rules. */
   public String general() {
-    return describe(BusinessSitting.general(bodyFile, meeting, lastArrival()).quorum().verdict());
+    return describe(verdict());
   }
 
-  public String of(BusinessItem item) {
+  /** Judges the quorum under the body's general rules. */
+  public QuorumVerdict verdict() {
+    return BusinessSitting.general(bodyFile, meeting, lastArrival()).quorum().verdict();
+  }
+
+  public QuorumVerdict verdict(BusinessItem item) {
     Optional<KnownEntry> taken =
         last(
             item.entries().stream().filter(KnownEntry::isActive),
             event ->
                 event instanceof BusinessEvent.MotionPut
                     || event instanceof BusinessEvent.ItemClosed);
-    return describe(
-        BusinessSitting.of(bodyFile, meeting, item, timeOf(taken), taken).quorum().verdict());
+    return BusinessSitting.of(bodyFile, meeting, item, timeOf(taken), taken).quorum().verdict();
   }
 
-  public String of(MeetingStatus.ItemStanding item) {
-    return describe(
-        new MeetingReader(bodyFile, timeOf(bodyFile.conclusion(item.item())))
-            .read(meeting.meeting())
-            .flatMap(then -> then.item(item.item()))
-            .orElse(item)
-            .quorum());
+  public QuorumVerdict verdict(MeetingStatus.ItemStanding item) {
+    return new MeetingReader(bodyFile, timeOf(bodyFile.conclusion(item.item())))
+        .read(meeting.meeting())
+        .flatMap(then -> then.item(item.item()))
+        .orElse(item)
+        .quorum();
   }
 
   private Instant timeOf(Optional<KnownEntry> taken) {
@@ -65,7 +68,8 @@ public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
         .max(Comparator.comparing(KnownEntry::latest));
   }
 
-  private static String describe(QuorumVerdict verdict) {
+  /** Describes a verdict in the words that confirmed minutes keep. */
+  public static String describe(QuorumVerdict verdict) {
     List<String> missing = verdict.missing();
     return switch (verdict.state()) {
       case QUORATE -> "Quorate.";

@@ -19,6 +19,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
@@ -137,6 +138,22 @@ public record CaseEntryFormatter(
   /** Returns the label of a step's option, outcome or answer. */
   public String choice(String review, String step, String id) {
     return names(Optional.empty()).choice(review, step, id);
+  }
+
+  /** Returns the label of an option, in the version that an entry was validated against. */
+  public String choice(JournalEntry entry, String review, String step, String id) {
+    return names(frameworkOf(entry)).choice(review, step, id);
+  }
+
+  /** Returns an entry's sentences, apart from those on who met, voted and withdrew. */
+  public List<String> sentencesBesidesSitting(JournalEntry entry) {
+    List<String> sentences = new ArrayList<>(text(entry).sentences());
+    if (entry.event() instanceof DecisionEvent event) {
+      sentences.removeAll(
+          new DecisionEntryFormatter(names(frameworkOf(entry)))
+              .sitting(event, event.basedOnSitting()));
+    }
+    return sentences;
   }
 
   /** Returns the votes of the meeting that an entry records, if any. */

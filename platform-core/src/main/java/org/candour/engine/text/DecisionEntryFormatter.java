@@ -166,7 +166,7 @@ record DecisionEntryFormatter(CaseNames names) {
         List.of());
   }
 
-  private List<String> sitting(DecisionEvent event, Optional<Sitting> sitting) {
+  List<String> sitting(DecisionEvent event, Optional<Sitting> sitting) {
     return sitting.stream().flatMap(held -> sitting(event, held)).toList();
   }
 

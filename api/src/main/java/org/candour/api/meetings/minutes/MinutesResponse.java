@@ -11,6 +11,7 @@ import org.candour.api.meetings.packs.PackResponse;
 import org.candour.api.meetings.packs.PackResponse.PassageResponse;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.time.EventTime;
 
 /**
@@ -101,8 +102,8 @@ public record MinutesResponse(
     return new MinutesPartResponse(
         part.id(),
         part.title(),
-        part.passages().stream().map(PackResponse::passage).toList(),
-        part.now().stream().map(PackResponse::passage).toList(),
+        PlainPassages.of(part.passages()).stream().map(PackResponse::passage).toList(),
+        PlainPassages.of(part.now()).stream().map(PackResponse::passage).toList(),
         part.text(),
         part.versionTag());
   }

@@ -17,6 +17,7 @@ import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -82,6 +83,16 @@ public final class RollingUpgrade {
    */
   public static JournalEvent recordable(JournalEvent event, Store.Tx tx) {
     return asksAboutAddress(event) ? event.withAnswers(recordable(event.answers(), tx)) : event;
+  }
+
+  /**
+   * The same for minutes. An earlier release would show the chair the first layout, so those are
+   * the words that are sent.
+   */
+  public static MinutesEvent.MinutesSent recordable(MinutesEvent.MinutesSent sent, Store.Tx tx) {
+    return isOlderServing(OldestReader.UNRELEASED, tx)
+        ? new MinutesEvent.MinutesSent(sent.meeting(), sent.chair(), sent.texts())
+        : sent;
   }
 
   /** The same for a referral that waits for the business unit. It refuses any other answer. */

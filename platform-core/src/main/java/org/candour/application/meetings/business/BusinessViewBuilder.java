@@ -11,6 +11,7 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.journal.BusinessEvent.ItemActionsAgreed;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ActionPlan;
@@ -25,8 +26,19 @@ import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Authority;
 
-/** Builds the {@link BusinessView} for a user. */
-public record BusinessViewBuilder(RequestContext request) {
+/**
+ * Builds the {@link BusinessView} for a user.
+ *
+ * @param settledAt for confirmed minutes, the moment whose names and actions they keep
+ */
+public record BusinessViewBuilder(RequestContext request, Optional<Instant> settledAt) {
+  public BusinessViewBuilder(RequestContext request) {
+    this(request, Optional.empty());
+  }
+
+  private Map<String, String> names() {
+    return settledAt.map(request.data()::namesAt).orElseGet(request.data()::names);
+  }
 
   /**
    * Returns empty if there is no such meeting, or the caller has no part in the body's meetings.
@@ -71,7 +83,7 @@ public record BusinessViewBuilder(RequestContext request) {
             && (request.caller().inBusinessUnit()
                 || meeting.chair().equals(Optional.of(request.person()))),
         contributes,
-        request.data().names(),
+        names(),
         request.now(),
         tag);
   }
@@ -127,7 +139,10 @@ public record BusinessViewBuilder(RequestContext request) {
   private Stream<BusinessView.Action> actions(ItemActionsAgreed agreed) {
     LoadedCase loaded = request.load(agreed.caseId());
     Assessment matter = loaded.assessment();
-    return ActionPlan.of(RestrictedContent.shareable(loaded.caseFile().journal()).known())
+    return ActionPlan.of(
+            RestrictedContent.shareable(loaded.caseFile().journal())
+                .asOf(settledAt.orElse(Instant.MAX))
+                .known())
         .actions()
         .stream()
         .filter(action -> agreed.actions().contains(action.action()))
@@ -140,7 +155,7 @@ public record BusinessViewBuilder(RequestContext request) {
                     FrameworkNames.agency(request.framework(), action.agency())
                         + action
                             .person()
-                            .map(person -> ", " + request.data().nameOf(person))
+                            .map(person -> ", " + PersonNames.nameOf(names(), person))
                             .orElse(""),
                     action.by(),
                     action.state().displayText()));

@@ -9,6 +9,7 @@ import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.disclosure.MaskedEdits;
+import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.StoredEntry;
@@ -133,7 +134,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
 
   private void send(MinutesCommand.SendMinutes sendMinutes) {
     MinutesGenerator generator =
-        MinutesGenerator.of(context.request(), body, meeting, Optional.empty())
+        MinutesGenerator.ofDraft(context.request(), body, meeting)
             .orElseThrow(MinutesCommandHandler::notFound);
     List<PersonId> confirmers = views().confirmers(generator);
     PersonId chair =
@@ -159,8 +160,10 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
     generator.business().agenda().stream()
         .filter(item -> !item.item().isTouched())
         .forEach(item -> answers.putIfAbsent(item.item().id(), new Value.Text("")));
-    JournalEntry entry =
-        new BodyJournal(context, body).add(meeting, new MinutesSent(meeting, chair, answers));
+    answers.put(MinutesSent.LAYOUT, new Value.Whole(MinutesLayout.CURRENT.number()));
+    MinutesSent sent =
+        RollingUpgrade.recordable(new MinutesSent(meeting, chair, answers), context.tx());
+    JournalEntry entry = new BodyJournal(context, body).add(meeting, sent);
     if (!confirmers.contains(chair)) {
       throw RollbackException.refused(MinutesConfirmers.refusal());
     }

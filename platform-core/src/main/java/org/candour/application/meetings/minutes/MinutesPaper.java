@@ -2,10 +2,17 @@ package org.candour.application.meetings.minutes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.meetings.minutes.MinutesView.State;
 import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Letterhead;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
+import org.candour.document.write.pdf.ReportStyle;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 
 /** Renders minutes as a printable paper, limited to what the caller may read. */
@@ -15,6 +22,115 @@ public final class MinutesPaper {
   private MinutesPaper() {}
 
   public static GeneratedPaper of(MinutesView view) {
+    return switch (view.layout()) {
+      case FIRST -> inFirstLayout(view);
+      case NUMBERED -> numbered(view);
+    };
+  }
+
+  private static GeneratedPaper numbered(MinutesView view) {
+    List<Passage> passages = new ArrayList<>();
+    String subtitle = view.version() > 1 ? " · Version " + view.version() : "";
+    for (MinutesPart part : view.parts()) {
+      for (String number : part.position().withheldBefore()) {
+        passages.add(new Passage.Heading(withheldHeading(number)));
+        passages.add(
+            new Passage.Labelled(
+                List.of(
+                    Passage.Labelled.Row.named("Withheld", new Passage.Words(withheld(view))))));
+      }
+      List<Passage> body = body(part, view.layout());
+      if (part.id().equals(MinutesPart.MEETING)) {
+        subtitle = words(part) + subtitle;
+        passages.addAll(body.subList(1, body.size()));
+        passages.addAll(correction(part));
+      } else if (part.id().equals(MinutesPart.NEXT)) {
+        if (!part.text().isEmpty()) {
+          passages.add(new Passage.Heading(part.heading()));
+          passages.add(new Passage.Words(part.text()));
+        }
+        passages.add(new Passage.Closing(signOff(view) + " " + words(part)));
+      } else if (!body.isEmpty()) {
+        if (!part.id().equals(MinutesPart.ATTENDANCE)) {
+          passages.add(new Passage.Heading(part.heading()));
+        }
+        passages.addAll(body);
+        passages.addAll(correction(part));
+      }
+    }
+    String partnership = view.caller().framework().name();
+    String name = "Minutes of the " + view.bodyName();
+    ReportStyle style =
+        ReportStyle.paper(
+            subtitle,
+            partnership
+                + ": "
+                + Sentence.uncapitalise(name)
+                + ", "
+                + LondonTime.format(view.startsAt().day()));
+    return new GeneratedPaper(
+            name,
+            MARKING,
+            passages,
+            title(view),
+            Optional.of(new Letterhead(partnership, List.of(), Optional.empty())),
+            List.of())
+        .styled(view.state() == State.CONFIRMED ? style : style.asDraft("Draft: not confirmed"));
+  }
+
+  /** Returns what was recorded in a part, with its notes. */
+  public static List<Passage> body(MinutesPart part, MinutesLayout layout) {
+    if (layout == MinutesLayout.FIRST && !part.text().isEmpty()) {
+      return Stream.concat(
+              part.passages().stream(), Stream.of(new Passage.Answer("Notes", part.text())))
+          .toList();
+    }
+    return ItemPassages.withNotes(part.passages(), part.text());
+  }
+
+  private static List<Passage> correction(MinutesPart part) {
+    if (part.now().isEmpty()) {
+      return List.of();
+    }
+    Passage.Labelled.Row row =
+        Passage.Labelled.Row.named(
+            "Correction", new Passage.Words("The record has since been corrected to:"));
+    return Stream.concat(Stream.of(new Passage.Labelled(List.of(row))), part.now().stream())
+        .toList();
+  }
+
+  private static String words(MinutesPart part) {
+    return part.passages().stream().flatMap(PlainPassages::texts).collect(Collectors.joining(" "));
+  }
+
+  private static String signOff(MinutesView view) {
+    return view.sent()
+        .flatMap(
+            sent ->
+                sent.confirmed()
+                    .map(
+                        at ->
+                            sent.chair()
+                                + " confirmed these minutes on "
+                                + LondonTime.format(LondonTime.dayOf(at))
+                                + "."))
+        .orElse("These minutes have not been confirmed.");
+  }
+
+  /** Returns the heading of an item that the reader is not shown. */
+  public static String withheldHeading(String number) {
+    return number + ". Item not shown";
+  }
+
+  /** Returns why the reader is not shown an item. */
+  public static String withheld(MinutesView view) {
+    return view.omissions().undeclared().isEmpty()
+        ? "You do not have access to this item."
+        : "You do not have access to this item, or have not declared your interests in it.";
+  }
+
+  /** Confirmed minutes keep these words. */
+  private static GeneratedPaper inFirstLayout(MinutesView view) {
     List<Passage> passages = new ArrayList<>();
     passages.add(new Passage.Words(view.caller().framework().name()));
     passages.add(

@@ -13,6 +13,7 @@ import org.candour.proof.ByteString;
  *
  * @param version the version number, from 1; 0 if none is available to the viewer
  * @param confirmed the number of confirmed versions
+ * @param layout the layout that they were sent in, or else the current one
  * @param sent the recipient and outcome; empty if the minutes have not been sent
  * @param returnReason the reason they were returned, while they are being revised; otherwise empty
  * @param canEdit whether the viewer may edit the minutes
@@ -28,6 +29,7 @@ public record MinutesView(
     int version,
     int confirmed,
     State state,
+    MinutesLayout layout,
     Optional<Sending> sent,
     String returnReason,
     List<MinutesPart> parts,

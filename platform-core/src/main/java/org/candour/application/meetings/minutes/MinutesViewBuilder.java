@@ -44,7 +44,7 @@ record MinutesViewBuilder(
     Authority authority = request.authority();
     return request.caller().scrutineer()
             || MeetingRecorders.includes(request.person(), body, authority)
-        ? MinutesGenerator.of(request, body, meeting, Optional.empty())
+        ? MinutesGenerator.ofDraft(request, body, meeting)
             .flatMap(generator -> of(generator, status(), version))
         : Optional.empty();
   }
@@ -86,12 +86,12 @@ record MinutesViewBuilder(
 
   /** Returns the minutes as sent to the chair, with any later corrections to the journal. */
   private MinutesView asSent(
-      MinutesGenerator generator, int version, int confirmed, State state, Submission sent) {
+      MinutesGenerator draft, int version, int confirmed, State state, Submission sent) {
+    MinutesGenerator generator = draft.inWordsOf(sent);
     Map<String, MinutesGenerator.Part> now =
         generator.parts().stream()
             .collect(Collectors.toMap(MinutesGenerator.Part::id, part -> part));
-    Optional<MinutesGenerator> then =
-        MinutesGenerator.of(request, body, meeting, Optional.of(sent.at()));
+    Optional<MinutesGenerator> then = draft.asSent(sent);
     // Minutes that were sent without a standing item must not gain it afterwards.
     Set<String> untaken =
         then.stream()
@@ -113,12 +113,13 @@ record MinutesViewBuilder(
     Value text = sent.texts().getOrDefault(part.id(), new Value.Text("")).open();
     return new MinutesPart(
         part.id(),
+        part.position(),
         part.title(),
         part.passages(),
         now.map(MinutesGenerator.Part::passages)
             .filter(
                 passages ->
-                    !part.id().equals(MinutesGenerator.NEXT) && !passages.equals(part.passages()))
+                    !part.id().equals(MinutesPart.NEXT) && !passages.equals(part.passages()))
             .orElse(List.of()),
         text.displayText(),
         "",
@@ -135,6 +136,7 @@ record MinutesViewBuilder(
                   Optional<MinutesTextRow> row = Optional.ofNullable(rows.get(part.id()));
                   return new MinutesPart(
                       part.id(),
+                      part.position(),
                       part.title(),
                       part.passages(),
                       List.of(),
@@ -205,6 +207,7 @@ record MinutesViewBuilder(
         version,
         confirmed,
         state,
+        generator.layout(),
         sent.map(submission -> sending(submission, generator)),
         returned.map(answer -> comment(answer, generator)).orElse(""),
         parts.stream().map(part -> restricted.apply(part, generator)).toList(),
@@ -305,7 +308,7 @@ record MinutesViewBuilder(
     Optional<MinutesView> view = of(version);
     view.ifPresent(
         minutesView ->
-            MinutesGenerator.of(request, body, meeting, Optional.empty()).stream()
+            MinutesGenerator.ofDraft(request, body, meeting).stream()
                 .flatMap(generator -> generator.meeting().items().stream())
                 .filter(item -> minutesView.part(item.item()).isPresent())
                 .map(item -> item.caseId())

@@ -1,10 +1,12 @@
 package org.candour.application.meetings.minutes;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.TableLayout;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.protections.RestrictedContent;
@@ -41,24 +43,64 @@ enum RestrictedMinutes {
     UnaryOperator<String> shown = text -> sentences.labelIn(hidden.withholdFrom(text));
     return new MinutesPart(
         part.id(),
+        part.position(),
         part.title(),
-        part.passages().stream().map(passage -> reworded(passage, shown)).toList(),
-        part.now().stream().map(passage -> reworded(passage, shown)).toList(),
+        reworded(part.passages(), shown),
+        reworded(part.now(), shown),
         shown.apply(part.text()),
         part.by(),
         part.kept());
   }
 
+  /** Knows every kind of passage in the minutes of a case, and refuses to pass any other. */
   private static Passage reworded(Passage passage, UnaryOperator<String> shown) {
     if (passage instanceof Passage.Table table) {
-      return new Passage.Table(
-          table.name(),
-          table.heads(),
-          table.rows().stream().map(row -> row.stream().map(shown).toList()).toList(),
-          table.totalled());
+      return reworded(table, shown);
     }
-    return passage instanceof Passage.Answer answer
-        ? new Passage.Answer(answer.question(), shown.apply(answer.text()))
-        : passage;
+    if (passage instanceof Passage.Panel panel) {
+      return new Passage.Panel(panel.title(), panel.detail(), reworded(panel.passages(), shown));
+    }
+    if (passage instanceof Passage.Labelled labelled) {
+      return new Passage.Labelled(
+          labelled.rows().stream()
+              .map(
+                  row ->
+                      new Passage.Labelled.Row(
+                          row.label(), row.bold(), row.note(), reworded(row.passages(), shown)))
+              .toList());
+    }
+    if (passage instanceof Passage.Answer answer) {
+      return new Passage.Answer(answer.question(), shown.apply(answer.text()));
+    }
+    if (passage instanceof Passage.Urgent urgent) {
+      return new Passage.Urgent(shown.apply(urgent.text()));
+    }
+    // An outcome is the policy's own wording.
+    return passage instanceof Passage.Outcome
+        ? passage
+        : new Passage.Words(shown.apply(((Passage.Words) passage).text()));
+  }
+
+  private static List<Passage> reworded(List<Passage> passages, UnaryOperator<String> shown) {
+    return passages.stream().map(passage -> reworded(passage, shown)).toList();
+  }
+
+  private static Passage reworded(Passage.Table table, UnaryOperator<String> shown) {
+    UnaryOperator<TableLayout.Cell> inCell =
+        cell ->
+            new TableLayout.Cell(
+                shown.apply(cell.text()), shown.apply(cell.note()), cell.emphasis(), cell.part());
+    return new Passage.Table(
+        table.name(),
+        table.heads(),
+        table.rows().stream().map(row -> row.stream().map(shown).toList()).toList(),
+        table.totalled(),
+        new TableLayout(
+            table.layout().columns(),
+            table.layout().rows().stream()
+                .map(
+                    row ->
+                        new TableLayout.Row(row.kind(), row.cells().stream().map(inCell).toList()))
+                .toList()));
   }
 }

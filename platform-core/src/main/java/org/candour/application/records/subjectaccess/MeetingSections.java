@@ -9,6 +9,7 @@ import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.work.search.MeetingContent;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
@@ -100,7 +101,12 @@ final class MeetingSections {
           List<Passage> notes =
               part.text().isEmpty() ? List.of() : List.of(new Passage.Answer("Notes", part.text()));
           sections.add(
-              new RecordSection(title + ": " + part.title(), false, "", part.passages(), notes));
+              new RecordSection(
+                  title + ": " + part.title(),
+                  false,
+                  "",
+                  PlainPassages.of(part.passages()),
+                  notes));
         }
       }
     }

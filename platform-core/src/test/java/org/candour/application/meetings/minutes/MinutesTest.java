@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
@@ -24,16 +26,21 @@ import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.meetings.minutes.MinutesView.State;
-import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.SeatTerms;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
@@ -117,15 +124,85 @@ class MinutesTest {
         List.of(
             "director",
             "Case " + held.decided().reference(),
-            "Decision recorded: ",
-            "Agreed.",
+            "Outcome[",
             "It was serious.",
-            "To be confirmed")) {
+            "These minutes have not been confirmed. The next meeting is to be confirmed.")) {
       assertTrue(message.contains(expectedText), () -> expectedText + " in " + message);
     }
     assertEquals(State.NONE, held.seenBy("nurse").state());
     assertEquals(Optional.empty(), held.seenBy("nurse", Optional.of(1)));
     assertEquals(Optional.empty(), held.seenBy("officer", Optional.empty()), "who has no seat");
+  }
+
+  @Test
+  void open_each_item_with_its_decision_and_give_each_role_once(TestStore db) {
+    Fixture held = Fixture.on(db);
+    held.writes("Tea was served.");
+    addAction(held, "Check the rota.");
+    GeneratedPaper draft = MinutesPaper.of(held.seenBy("manager"));
+    assertThat(draft.style().orElseThrow().draft()).isEqualTo("Draft: not confirmed");
+    held.sends();
+    MinutesView confirmed = done(held.answers("director", true, ""));
+
+    GeneratedPaper paper = MinutesPaper.of(confirmed);
+    assertThat(paper.title()).isEqualTo("Minutes of the Review Panel");
+    assertThat(paper.style().orElseThrow().subtitle()).isEqualTo("Monday 19 January 2026 at 10am");
+    assertThat(paper.style().orElseThrow().draft()).isEmpty();
+    assertThat(words(confirmed))
+        .containsSubsequence(
+            "Present",
+            "director (chair), ",
+            "The meeting was quorate.",
+            "1. Case " + held.decided().reference(),
+            "It was serious.",
+            "Check the rota.",
+            "Any other business",
+            "Tea was served.",
+            "director confirmed these minutes on 19 January 2026.")
+        .containsOnlyOnce("Detective Chief Inspector")
+        .doesNotContain(confirmed.sent().orElseThrow().hash(), "Dissent", "declared an interest");
+  }
+
+  @Test
+  void name_who_disagreed_and_why(TestStore db) {
+    DecidedCase decided =
+        DecidedCase.on(
+            db,
+            Northshire.panelVoting(Northshire.FIRST),
+            CommandOptions.now(),
+            Ballot.NO,
+            Map.of(DecisionEvent.DISSENT, new Value.Text("It is too soon.")));
+    assertThat(words(new Fixture(decided, decided.at()).seenBy("manager")))
+        .containsSubsequence(
+            "It was serious.", "2 for, 1 against", "Against: nurse", "Dissent", "It is too soon.");
+  }
+
+  @Test
+  void are_sent_in_the_first_layout_while_an_earlier_release_is_serving(TestStore db) {
+    Fixture held = Fixture.on(db);
+    db.run(
+        tx ->
+            tx.repository(LeaseRepository.class)
+                .tryLease(RollingUpgrade.RELEASE_1_2_LEASE, "old", Duration.ZERO));
+    try {
+      held.sends();
+    } finally {
+      db.run(
+          tx ->
+              tx.repository(LeaseRepository.class)
+                  .tryLease(RollingUpgrade.RELEASE_1_2_LEASE, "old", Duration.ofHours(-1)));
+    }
+
+    assertThat(words(done(held.answers("director", true, ""))))
+        .contains("Audit trail reference", "Decision recorded: ");
+    assertThat(held.seenBy("manager", Optional.of(2)).orElseThrow().layout())
+        .isEqualTo(MinutesLayout.CURRENT);
+  }
+
+  private static String words(MinutesView view) {
+    return MinutesPaper.of(view).passages().stream()
+        .flatMap(PlainPassages::texts)
+        .collect(Collectors.joining("\n"));
   }
 
   @Test
@@ -146,7 +223,8 @@ class MinutesTest {
         .at()
         .execute(held.decided().meeting(), new AttendanceCommand.Depart(new PersonId("inspector")));
     assertThat(held.later(2).seenBy("manager").part("attendance").orElseThrow().passages())
-        .contains(new Passage.Answer("Quorum", "Quorate."));
+        .asString()
+        .contains("The meeting was quorate.");
 
     PanelFixture at = held.later(3).at();
     String meeting = done(at.book(new AtInstant(at.now()))).status().meeting();
@@ -158,7 +236,8 @@ class MinutesTest {
                     .minutes()
                     .view(at.user("manager"), "panel", meeting, Optional.empty())
                     .orElseThrow()))
-        .containsSubsequence("Absent", "inspector", "Quorum", "Not quorate. The meeting needed ")
+        .containsSubsequence(
+            "Absent", "inspector", "Quorum", "Urgent[text=The meeting was not quorate. It needed ")
         .containsIgnoringCase("police");
   }
 
@@ -188,8 +267,11 @@ class MinutesTest {
                 new Fixture(new DecidedCase(at, reference, meeting), at.minutes(30))
                     .seenBy("manager")))
         .containsSubsequence(
-            "Quorum", "Not quorate. The meeting needed ", "has not taken effect", "Not quorate")
-        .doesNotContain("Quorate");
+            "The meeting was not quorate. It needed ",
+            "Panel[",
+            "has not taken effect",
+            "The meeting was not quorate")
+        .doesNotContain("was quorate", "Not quorate");
   }
 
   @Test
@@ -207,7 +289,8 @@ class MinutesTest {
             "Legal",
             new SeatTerms("Legal", Optional.empty(), 1, false, false));
 
-    assertThat(MinutesGenerator.as(adviser)).isEqualTo("Adviser, online");
+    assertThat(FirstLayoutParts.as(adviser)).isEqualTo("Adviser, online");
+    assertThat(AttendanceRows.advises(adviser)).isTrue();
   }
 
   @Test
@@ -303,7 +386,7 @@ class MinutesTest {
         .correctAttendance(50, AttendanceClass.IN_ATTENDANCE, MeetingMode.REMOTE);
     MinutesPart who = later.seenBy("nurse").part("attendance").orElseThrow();
     assertFalse(who.passages().toString().contains("online"));
-    assertTrue(who.now().toString().contains("In attendance, online"), () -> who.toString());
+    assertThat(who.now().toString()).containsSubsequence("In attendance", "nurse (online)");
 
     MinutesPart other = later.seenBy("manager").part(OTHER).orElseThrow();
     done(
@@ -379,7 +462,7 @@ class MinutesTest {
     assertEquals(1, read.leftOut());
     assertFalse(text(read).contains(held.decided().reference()));
     assertFalse(text(read).contains("serious"));
-    assertTrue(text(read).contains("1 item is not shown"));
+    assertThat(text(read)).containsSubsequence("1. Item not shown", "You do not have access");
   }
 
   @Test

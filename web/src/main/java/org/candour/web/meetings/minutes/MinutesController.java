@@ -127,7 +127,7 @@ public class MinutesController extends AbstractPageController {
         !form.errors().isEmpty() && !form.value("seen").equals(part.versionTag());
     return new FormPage(
         "minutes/part.vm",
-        MinutesPage.layout(view, "Notes: " + part.title()),
+        MinutesPage.layout(view, "Notes: " + part.heading()),
         new MinutesPartPage(
             MinutesPaper.title(view),
             MinutesPage.part(part, view, address),

@@ -1,5 +1,6 @@
 package org.candour.web.meetings.minutes;
 
+import org.candour.web.common.sections.PassageView;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -26,6 +27,7 @@ import org.candour.web.records.erasure.StoredDataForm;
  * @param address the URL of the minutes
  * @param version the URL of this version; empty if there is none
  * @param status text saying whether they can be relied on
+ * @param auditReference the entry that sent them and its hash; empty until they are confirmed
  * @param look the style: draft, sent or confirmed
  * @param returnReason why they were returned; empty if they were not
  * @param declarations links to the declarations without which some items are not shown
@@ -38,10 +40,9 @@ public record MinutesPage(
     String title,
     String address,
     String version,
-    String status,
-    String look,
+    String status, String auditReference, String look,
     String returnReason,
-    String leftOut,
+    String leftOut, String whyWithheld,
     List<Link> declarations,
     List<Part> parts,
     Approval approval,
@@ -69,17 +70,15 @@ public record MinutesPage(
   /**
    * One section.
    *
+   * @param withheldBefore the headings of the items before it that the user is not shown
+   * @param recorded what comes from the journal
+   * @param passages the same, with the notes
    * @param now the text generated from the current journal, if it differs
    * @param edit the URL for editing it; empty if the user may not
    */
   public record Part(
-      String id,
-      String title,
-      List<Block> blocks,
-      List<Block> now,
-      String text,
-      String by,
-      String edit) {}
+      String id, String title, List<String> withheldBefore, List<PassageView> recorded, List<PassageView> passages,
+      List<PassageView> now, String text, String by, String edit) {}
 
   static MinutesPage of(MinutesView view) {
     String address = address(view);
@@ -88,9 +87,10 @@ public record MinutesPage(
         address,
         view.version() == 0 ? "" : version(address, view.version()),
         MinutesPaper.status(view),
+        view.sent().filter(sent -> sent.confirmed().isPresent()).map(sent -> "Entry " + sent.sequence() + ", " + sent.hash()).orElse(""),
         view.state().name().toLowerCase(Locale.ROOT),
         view.returnReason(),
-        view.leftOut() == 0 ? "" : MinutesPaper.leftOut(view),
+        view.leftOut() == 0 ? "" : MinutesPaper.leftOut(view), MinutesPaper.withheld(view),
         DeclarationLinks.forCases(view.caller(), view.omissions().undeclared(), address),
         view.parts().stream().map(part -> part(part, view, address)).toList(),
         approval(view),
@@ -135,19 +135,14 @@ public record MinutesPage(
   static Part part(MinutesPart part, MinutesView view, String address) {
     return new Part(
         part.id(),
-        part.title(),
-        PackPage.blocks(part.passages()),
-        PackPage.blocks(part.now().stream().map(MinutesPage::labelAsCurrent).toList()),
+        part.heading(),
+        part.position().withheldBefore().stream().map(MinutesPaper::withheldHeading).toList(),
+        PassageView.of(part.passages()),
+        PassageView.of(MinutesPaper.body(part, view.layout())),
+        PassageView.of(part.now()),
         part.text(),
         part.by(),
         view.canEdit() ? address + Urls.of("parts", part.id()) : "");
-  }
-
-  /** Renames a table of current values, so that no two tables on the page share a name. */
-  private static Passage labelAsCurrent(Passage passage) {
-    return passage instanceof Passage.Table table
-        ? new Passage.Table(table.name() + ", as corrected", table.heads(), table.rows())
-        : passage;
   }
 
   /** Returns the layout of a minutes page. */

@@ -5,6 +5,7 @@ import static org.candour.web.TestPageRenderer.flowOf;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.meetings.minutes.MinutesLayout;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.domain.time.AtInstant;
 import org.candour.web.CasePageFixture;
@@ -26,6 +27,7 @@ class MinutesPageTest {
             1,
             0,
             MinutesView.State.SENT,
+            MinutesLayout.CURRENT,
             Optional.of(
                 new MinutesView.Sending(7, CasePageFixture.NOW, "Ann Reed", Optional.empty(), "")),
             "",

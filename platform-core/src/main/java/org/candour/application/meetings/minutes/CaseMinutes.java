@@ -1,0 +1,204 @@
+package org.candour.application.meetings.minutes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.Passage.Labelled.Row;
+import org.candour.document.write.pdf.TableLayout;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.Disagreement;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.quorum.QuorumVerdict;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.RecordedVotes;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonNames;
+import org.candour.engine.text.CaseEntryFormatter;
+import org.candour.engine.text.FormattedAnswer;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Writes the minutes of an item about a case. Answers are laid out by their type and length, so no
+ * later change of meaning can reword them.
+ */
+record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
+  /** The most characters in an answer in the table of points. */
+  private static final int LONGEST_POINT = 40;
+
+  /** The most characters in the answer that shares the decision's panel. */
+  private static final int LONGEST_IN_PANEL = 1_500;
+
+  /** The most characters that fit the narrow column of answers on one line. */
+  private static final int NARROW_ANSWER = 10;
+
+  /** An answer in words. */
+  private record Answer(Field question, String text) {
+    boolean isDissent() {
+      return question.id().equals(DecisionEvent.DISSENT);
+    }
+
+    boolean isPoint() {
+      return (question.kind() == FieldKind.YES_NO || question.kind() == FieldKind.CHOICE)
+          && text.length() <= LONGEST_POINT;
+    }
+
+    Row row() {
+      return Row.asked(question.label(), new Passage.Words(text));
+    }
+  }
+
+  /** Gives the reference, and never the name of anyone that the case is about. */
+  String title() {
+    CaseView view = minuted.view();
+    return view.assessment().matter().map(matter -> matter.type().name()).orElse("Case")
+        + " "
+        + view.reference();
+  }
+
+  List<Passage> passages() {
+    List<Passage> passages = new ArrayList<>();
+    if (minuted.decided().isEmpty()) {
+      List<Row> rows =
+          new ArrayList<>(
+              List.of(Row.named(minuted.step(), new Passage.Words("No decision was recorded."))));
+      inquorate.ifPresent(rows::add);
+      passages.add(new Passage.Labelled(rows));
+    }
+    minuted.decided().forEach(known -> passages.addAll(passages(known)));
+    if (!minuted.withdrew().isEmpty()) {
+      passages.add(new Passage.Labelled(List.of(ItemPassages.withdrew(minuted.withdrew()))));
+    }
+    passages.addAll(
+        ItemPassages.actions(
+            "Actions added to " + minuted.view().reference() + " on the day", minuted.actions()));
+    return passages;
+  }
+
+  private List<Passage> passages(KnownEntry known) {
+    JournalEntry entry = known.entry().withEvent(known.event());
+    List<Answer> answers = answers(entry);
+    List<Answer> points = answers.stream().filter(Answer::isPoint).toList();
+    List<Answer> dissent = answers.stream().filter(Answer::isDissent).toList();
+    List<Answer> longer = new ArrayList<>(answers);
+    longer.removeIf(answer -> answer.isPoint() || answer.isDissent());
+
+    List<Row> panel = new ArrayList<>(List.of(outcome(known, entry)));
+    inquorate.ifPresent(panel::add);
+    if (!longer.isEmpty() && longer.get(0).text().length() <= LONGEST_IN_PANEL) {
+      panel.add(longer.remove(0).row());
+    }
+    List<Passage> passages = new ArrayList<>(List.of(Passage.Panel.of(panel)));
+    if (!points.isEmpty()) {
+      passages.add(table(points));
+    }
+    List<Row> rows = new ArrayList<>(longer.stream().map(Answer::row).toList());
+    rows.addAll(votes(entry, dissent));
+    passages.addAll(ItemPassages.labelled(rows));
+    return passages;
+  }
+
+  private Row outcome(KnownEntry known, JournalEntry entry) {
+    CaseEntryFormatter formatter = minuted.view().formatter();
+    JournalEvent event = entry.event();
+    String outcome = formatter.title(entry);
+    String note = "";
+    if (event instanceof DecisionEvent.DecisionMade made) {
+      outcome = formatter.choice(entry, made.review(), made.step(), made.option());
+    } else if (event instanceof DecisionEvent.DisagreementSettled settled) {
+      outcome = formatter.choice(entry, settled.review(), settled.step(), settled.option());
+      note = "Disagreement settled";
+    } else if (Disagreement.in(event).isPresent()) {
+      outcome = "Not agreed";
+    }
+    List<Passage> passages = new ArrayList<>(List.of(new Passage.Outcome(outcome)));
+    List<String> details = formatter.sentencesBesidesSitting(entry);
+    if (!details.isEmpty()) {
+      passages.add(new Passage.Words(String.join(" ", details)));
+    }
+    if (!known.hasEffect()) {
+      // The quorum has a row of its own.
+      Stream<String> breaches =
+          formatter.flags(entry).stream()
+              .filter(flag -> flag.kind() == EntryFlag.Kind.BREACH)
+              .map(EntryFlag::says)
+              .filter(says -> inquorate.isEmpty() || !says.contains(QuorumVerdict.NOT_QUORATE));
+      passages.add(
+          new Passage.Urgent(
+              Stream.concat(Stream.of("This has not taken effect."), breaches)
+                  .collect(Collectors.joining(" "))));
+    }
+    return new Row(minuted.step(), true, note, passages);
+  }
+
+  /** Leaves out an answer that was erased or never given. */
+  private List<Answer> answers(JournalEntry entry) {
+    CaseEntryFormatter formatter = minuted.view().formatter();
+    List<Field> questions = formatter.fields(entry);
+    List<FormattedAnswer> formatted = formatter.of(entry).answers();
+    List<Answer> answers = new ArrayList<>();
+    for (int i = 0; i < questions.size(); i++) {
+      Value value = entry.event().answers().getOrDefault(questions.get(i).id(), new Value.Erased());
+      if (!(value.open() instanceof Value.Erased) && !formatted.get(i).answer().isBlank()) {
+        answers.add(new Answer(questions.get(i), formatted.get(i).answer()));
+      }
+    }
+    return answers;
+  }
+
+  private Passage table(List<Answer> points) {
+    int width = points.stream().allMatch(point -> point.text().length() <= NARROW_ANSWER) ? 12 : 30;
+    String yes = new Value.YesNo(true).displayText();
+    return Passage.Table.of(
+        "Points considered in " + minuted.view().reference(),
+        List.of(
+            TableLayout.Column.left("Point considered", 100 - width),
+            TableLayout.Column.right("Answer", width)),
+        points.stream()
+            .map(
+                point ->
+                    TableLayout.Row.of(
+                        TableLayout.Cell.of(point.question().label()),
+                        point.text().equals(yes)
+                            ? TableLayout.Cell.bold(yes)
+                            : TableLayout.Cell.of(point.text())))
+            .toList());
+  }
+
+  /** Gives a count only if the votes were entered. Agreement by everyone needs no row. */
+  private List<Row> votes(JournalEntry entry, List<Answer> reasons) {
+    RecordedVotes votes = minuted.view().formatter().votes(entry);
+    List<String> against = voters(votes, Ballot.NO);
+    List<Row> rows = new ArrayList<>();
+    List<Passage> dissent = new ArrayList<>();
+    if (!votes.assumed() && !votes.votes().isEmpty()) {
+      rows.addAll(ItemPassages.votes(votes.summary() + ".", ballot -> voters(votes, ballot)));
+    } else if (!against.isEmpty()
+        && Disagreement.in(entry.event()).filter(Disagreement::hasProposal).isEmpty()) {
+      dissent.add(new Passage.Words(Sentence.and(against) + " disagreed."));
+    }
+    reasons.forEach(reason -> dissent.add(new Passage.Words(reason.text())));
+    if (!dissent.isEmpty()) {
+      rows.add(new Row("Dissent", true, "", dissent));
+    }
+    return rows;
+  }
+
+  private List<String> voters(RecordedVotes votes, Ballot ballot) {
+    return votes.votes().stream()
+        .filter(vote -> vote.ballot() == ballot)
+        .map(Vote::person)
+        .distinct()
+        .map(person -> PersonNames.nameOf(minuted.view().names(), person))
+        .toList();
+  }
+}

@@ -1,0 +1,35 @@
+package org.candour.application.meetings.minutes;
+
+import java.util.stream.Stream;
+
+/**
+ * The wording and order of minutes. They are rebuilt whenever they are read, so the words of a
+ * released layout must never change: add another.
+ */
+public enum MinutesLayout {
+  /** A heading for every fact, with business before cases. */
+  FIRST(1),
+  /** Items have the agenda's numbers, and each decision has a panel. */
+  NUMBERED(2);
+
+  /** The layout of drafts, and so of minutes that are sent now. */
+  public static final MinutesLayout CURRENT = NUMBERED;
+
+  private final int number;
+
+  MinutesLayout(int number) {
+    this.number = number;
+  }
+
+  /** Returns the number that is stored when minutes are sent. */
+  int number() {
+    return number;
+  }
+
+  static MinutesLayout of(long number) {
+    return Stream.of(values())
+        .filter(layout -> layout.number == number)
+        .findFirst()
+        .orElse(CURRENT);
+  }
+}
