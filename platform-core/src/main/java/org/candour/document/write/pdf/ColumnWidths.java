@@ -101,6 +101,24 @@ final class ColumnWidths {
     return widths;
   }
 
+  /** Returns about how many lines of text a table's rows take in a report. */
+  static int lines(Passage.Table table) {
+    List<TableLayout.Column> columns = table.columns();
+    return IntStream.range(0, table.rows().size())
+        .map(
+            row ->
+                IntStream.range(0, columns.size())
+                    .map(i -> lines(table.cell(row, i), columns.get(i)))
+                    .max()
+                    .orElse(1))
+        .sum();
+  }
+
+  private static int lines(String cell, TableLayout.Column column) {
+    int letters = Math.max(1, PAGE_WIDTH * column.percent() / 100);
+    return cell.lines().mapToInt(line -> 1 + line.length() / letters).sum();
+  }
+
   /** Whether a report sets the table in small type, so that its words need not be broken. */
   static boolean isDense(Passage.Table table) {
     return table.heads().size() > 5;

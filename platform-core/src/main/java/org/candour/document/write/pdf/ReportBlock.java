@@ -32,6 +32,7 @@ public record ReportBlock(
 
   private static final int SHORT_TEXT = 1_200;
   private static final int SHORT_TABLE = 900;
+  private static final int SHORT_TABLE_LINES = 20;
   private static final int SHORT_LIST = 12;
 
   /** The letters in a line beside a label. */
@@ -160,6 +161,9 @@ public record ReportBlock(
   }
 
   private static boolean isShort(Passage passage) {
+    if (passage instanceof Passage.Table table) {
+      return table.rows().size() <= SHORT_LIST && ColumnWidths.lines(table) <= SHORT_TABLE_LINES;
+    }
     PrintSize size = PrintSize.of(List.of(passage));
     return size.characters() <= (size.rows() > 0 ? SHORT_TABLE : SHORT_TEXT)
         && size.rows() <= SHORT_LIST;

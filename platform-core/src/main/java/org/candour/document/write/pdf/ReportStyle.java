@@ -47,6 +47,11 @@ public record ReportStyle(
     return new ReportStyle(Kind.MARGIN, subtitle, "", Optional.empty(), header, "");
   }
 
+  /** As {@link #paper}, for one of figures and tables whose text has the width of the page. */
+  public static ReportStyle fullWidth(String subtitle, String header) {
+    return new ReportStyle(Kind.FULL_WIDTH, subtitle, "", Optional.empty(), header, "");
+  }
+
   /** Returns the style with these words, such as "Draft: not confirmed", in every page's header. */
   public ReportStyle asDraft(String words) {
     return new ReportStyle(kind, subtitle, footer, cover, header, words);
