@@ -173,8 +173,7 @@ class MinutesTest {
             Ballot.NO,
             Map.of(DecisionEvent.DISSENT, new Value.Text("It is too soon.")));
     assertThat(words(new Fixture(decided, decided.at()).seenBy("manager")))
-        .containsSubsequence(
-            "It was serious.", "2 for, 1 against", "Against: nurse", "Dissent", "It is too soon.");
+        .containsSubsequence("It was serious.", "Dissent", "nurse disagreed.", "It is too soon.");
   }
 
   @Test
