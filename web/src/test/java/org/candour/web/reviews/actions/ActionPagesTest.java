@@ -42,6 +42,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
@@ -263,6 +264,28 @@ class ActionPagesTest {
         .map(Option::id)
         .filter(ids::contains)
         .toList();
+  }
+
+  @Test
+  void offer_to_allow_the_restricted_words_that_an_action_quotes() {
+    FormData data =
+        formData("what-1", "She fears him.", "owner-1", "police/mo")
+            .with("by-1", LocalDate.of(2026, 3, 30));
+    Reason quotes =
+        new Reason(
+            Reason.Kind.INPUT,
+            "This quotes a restricted answer.",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("what"),
+            Optional.of("AL-1"));
+
+    String html =
+        TestPageRenderer.refused(AddActionsForm.flow(planned(false), List::of, data), data, quotes);
+
+    assertTrue(html.contains("/cases/AL-1/access#protections\""), html);
+    assertTrue(html.contains("Allow these words"), html);
+    assertTrue(html.contains("She fears him.</textarea>"), html);
   }
 
   @Test
