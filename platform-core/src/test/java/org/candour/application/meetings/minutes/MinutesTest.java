@@ -20,6 +20,7 @@ import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
+import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
@@ -39,6 +40,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.SeatTerms;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.tenancy.PersonId;
@@ -174,6 +176,68 @@ class MinutesTest {
             Map.of(DecisionEvent.DISSENT, new Value.Text("It is too soon.")));
     assertThat(words(new Fixture(decided, decided.at()).seenBy("manager")))
         .containsSubsequence("It was serious.", "Dissent", "nurse disagreed.", "It is too soon.");
+  }
+
+  @Test
+  void say_that_no_member_declared_an_interest_only_once_all_have_made_their_declarations(
+      TestStore db) {
+    Fixture held = Fixture.on(db);
+    Framework policy = Northshire.declaring();
+    Casework casework = db.casework(policy, held.at()::now);
+    Supplier<String> draft =
+        () ->
+            words(
+                casework
+                    .minutes()
+                    .view(db.user("manager"), "panel", held.decided().meeting(), Optional.empty())
+                    .orElseThrow());
+
+    for (String member : List.of("director", "inspector", "nurse")) {
+      assertThat(draft.get()).doesNotContainIgnoringCase("interest");
+      var declare =
+          new AccessCommand.MakeDeclarations(
+              new PersonId(member), policy.access().declarations().keySet());
+      done(
+          casework
+              .access()
+              .execute(db.user(member), held.decided().reference(), declare, CommandOptions.now()));
+    }
+
+    assertThat(draft.get())
+        .contains(
+            "Quorum and interests",
+            "The meeting was quorate. No member present declared an interest.");
+  }
+
+  @Test
+  void say_who_withdrew_and_which_item_then_lacked_a_quorum(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    MeetingStatus booked =
+        done(at.book(
+                new AtInstant(PanelFixture.TEN),
+                DecidedCase.referred(at),
+                DecidedCase.referred(at)))
+            .status();
+    List.of("director", "inspector", "nurse")
+        .forEach(member -> at.minutes(1).arrive(booked.meeting(), member));
+    at.minutes(1)
+        .execute(
+            booked.meeting(),
+            new AgendaCommand.DeclareInterest(booked.items().get(1).item(), new PersonId("nurse")));
+
+    MinutesView draft =
+        new Fixture(new DecidedCase(at, "", booked.meeting()), at.minutes(30)).seenBy("manager");
+
+    assertThat(words(draft))
+        .containsSubsequence(
+            "The meeting was not quorate for item 2.",
+            "The meeting was quorate for item 1. nurse declared an interest in item 2 and withdrew.",
+            "1. Case",
+            "No decision was recorded.",
+            "2. Case",
+            "The meeting was not quorate. It needed ",
+            "nurse declared an interest and withdrew.")
+        .containsOnlyOnce("It needed");
   }
 
   @Test

@@ -13,6 +13,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.meetings.minutes.MinutesPaper;
+import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.Disagreement;
 import org.candour.domain.quorum.vote.Ballot;
@@ -77,6 +79,19 @@ class DisagreementAtMeetingTest {
         .extracting(FormattedAnswer::answer)
         .containsExactly("It was serious.", "Nothing new would be learned.");
     assertThat(entry.answers().get(1).label()).isEqualTo("Reasons for dissent");
+    MinutesView minutes =
+        held.at()
+            .casework()
+            .minutes()
+            .view(db.user("manager"), "panel", held.meeting(), Optional.empty())
+            .orElseThrow();
+    assertThat(MinutesPaper.of(minutes).passages().toString())
+        .containsSubsequence(
+            "Not agreed",
+            "Proposed but not agreed: " + proposed,
+            "Dissent",
+            "Nothing new would be learned.")
+        .containsOnlyOnce(" disagreed.");
 
     held.at()
         .onCase(
