@@ -733,6 +733,8 @@ components:
             - invitation-ended
             - meeting-called
             - meeting-moved
+            - meeting-mode-changed
+            - agenda-ordered
             - meeting-called-off
             - meeting-linked
             - meeting-answered

@@ -884,6 +884,7 @@ components:
     BusinessItem:
       x-record: org.candour.api.meetings.business.BusinessResponse$ItemResponse
       properties:
+        number: { description: "Its number among the business and cases, such as `2`, or `2a` for a late item. Absent if it was removed." }
         standing: { description: "The id of the standing item in the framework." }
         shows: { description: "The actions that are taken under this item. List them with `GET /actions`." }
     ItemContent:
@@ -908,6 +909,8 @@ components:
       oneOf:
         - $ref: "#/components/schemas/ListItem"
         - $ref: "#/components/schemas/MoveMeeting"
+        - $ref: "#/components/schemas/ChangeMeeting"
+        - $ref: "#/components/schemas/MoveItem"
         - $ref: "#/components/schemas/CallOffMeeting"
         - $ref: "#/components/schemas/SetJoiningLink"
         - $ref: "#/components/schemas/SetMeetingDetails"
@@ -927,6 +930,8 @@ components:
         mapping:
           list-item: "#/components/schemas/ListItem"
           move-meeting: "#/components/schemas/MoveMeeting"
+          change-meeting: "#/components/schemas/ChangeMeeting"
+          move-item: "#/components/schemas/MoveItem"
           call-off-meeting: "#/components/schemas/CallOffMeeting"
           set-joining-link: "#/components/schemas/SetJoiningLink"
           set-meeting-details: "#/components/schemas/SetMeetingDetails"
@@ -1025,6 +1030,33 @@ components:
             place: { type: string, maxLength: 200, example: "Room 2, Civic Offices" }
             minutes: { type: integer, minimum: 1, maximum: 720, example: 90 }
             link: { type: string, maxLength: 20000, description: "Must start with https://" }
+    ChangeMeeting:
+      description: |
+        Replaces the start, format, venue, length and joining link, and sends each expected attendee one update. An
+        optional field that is omitted is removed. Since 2027-01-04.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, startsAt, mode]
+          properties:
+            do: { type: string, enum: [change-meeting] }
+            startsAt: { $ref: "#/components/schemas/GivenWhen" }
+            mode: { $ref: "#/components/schemas/Mode" }
+            place: { type: string, maxLength: 200, example: "Room 2, Civic Offices" }
+            minutes: { type: integer, minimum: 1, maximum: 720, example: 90 }
+            link: { type: string, maxLength: 20000, description: "Must start with https://" }
+    MoveItem:
+      description: |
+        Moves a case or an item of ordinary business one place on the agenda. Only the business unit can do this, and
+        only until the item has gone out with a pack. Since 2027-01-04.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, item, direction]
+          properties:
+            do: { type: string, enum: [move-item] }
+            item: { type: string, minLength: 1, maxLength: 80 }
+            direction: { type: string, enum: [up, down] }
     AnswerInvitation:
       description: |
         Records whether an expected attendee will come. Users reply for themselves; the business unit can reply for
@@ -1399,6 +1431,7 @@ components:
     MeetingItem:
       x-record: org.candour.api.meetings.MeetingResponse$ItemResponse
       properties:
+        number: { description: "Its number among the business and cases, such as `2`, or `2a` for a late item." }
         chair: { description: "A description of who chairs the item." }
         mayChair: { description: "The person ids of the participants who may chair the item." }
         underChair:

@@ -1,5 +1,6 @@
 package org.candour.web;
 
+import org.candour.engine.meetings.AgendaOrder;
 import static org.candour.web.PageEvents.stepDone;
 
 import java.nio.charset.StandardCharsets;
@@ -766,7 +767,7 @@ public final class CasePageFixture {
         caller(),
         status,
         BusinessSitting.rules(bodyFile, status),
-        items,
+        items, AgendaOrder.of(BusinessAgenda.of(bodyFile), status),
         0,
         List.of(),
         Optional.empty(),

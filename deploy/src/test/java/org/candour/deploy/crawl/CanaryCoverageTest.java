@@ -166,7 +166,7 @@ class CanaryCoverageTest {
           Map.entry(Canary.DIARY_NOTE, "SaveDiaryEntry DiaryEntryAdded"),
           Map.entry(Canary.CHALLENGE_ANSWER, "AnswerChallenge ChallengeAnswered"),
           Map.entry(Canary.JOINING_LINK, "SetMeetingLink MeetingDetailsSet"),
-          Map.entry(Canary.MEETING_VENUE, "SetMeetingDetails"),
+          Map.entry(Canary.MEETING_VENUE, "SetMeetingDetails ChangeMeeting"),
           Map.entry(Canary.MEETING_FILE, "MeetingFileAttached"),
           Map.entry(Canary.BUSINESS_ITEM, "AddItem ChangeItem ItemRaised ItemChanged"),
           Map.entry(Canary.BUSINESS_PAPER, "PaperAttached"),

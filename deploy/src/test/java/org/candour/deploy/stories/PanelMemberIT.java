@@ -88,9 +88,9 @@ class PanelMemberIT extends AbstractUserStory {
     grace.page().navigate(meeting + "/move");
     grace.date("starts", TODAY);
     grace.answer("starts-time", "0:01");
-    grace.press("Reschedule the meeting");
+    grace.press("Save the changes");
     if (grace.page().locator("#proposed").count() > 0) { // today may not be a working day
-      grace.press("Reschedule the meeting");
+      grace.press("Save the changes");
     }
     grace.assertShows("The meeting has been rescheduled");
   }

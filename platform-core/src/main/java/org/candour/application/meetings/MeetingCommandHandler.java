@@ -213,6 +213,12 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     if (command instanceof ScheduleCommand.RescheduleMeeting moveMeeting) {
       return new UpdatedMeeting(rescheduler.move(moveMeeting), meeting);
     }
+    if (command instanceof ScheduleCommand.ChangeMeeting changeMeeting) {
+      return new UpdatedMeeting(rescheduler.change(changeMeeting), meeting);
+    }
+    if (command instanceof AgendaCommand.MoveItem moveItem) {
+      return new UpdatedMeeting(new AgendaMover(this, status, bodyFile, journal).move(moveItem), meeting);
+    }
     if (command instanceof ScheduleCommand.CancelMeeting callOffMeeting) {
       return new UpdatedMeeting(rescheduler.cancel(callOffMeeting), meeting);
     }

@@ -1,5 +1,6 @@
 package org.candour.application.meetings;
 
+import org.candour.engine.meetings.MeetingDetails;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,7 +30,7 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 
 /**
- * Reschedules or cancels a meeting, and updates every case with an undecided item in the same
+ * Changes or cancels a meeting, and updates every case with an undecided item in the same
  * transaction.
  */
 record MeetingRescheduler(
@@ -37,6 +38,34 @@ record MeetingRescheduler(
     MeetingStatus status,
     BodyFile bodyFile,
     PartnershipData.StoredJournal journal) {
+
+  /** Invitees get one update, however many answers change. */
+  PartnershipData.StoredJournal change(ScheduleCommand.ChangeMeeting change) {
+    List<JournalEvent> events = eventsApartFromStart(change);
+    PartnershipData.StoredJournal after = journal;
+    for (JournalEvent event : events) {
+      after = work.append(after, work.accept(bodyFileOf(after), after, event));
+    }
+    if (!change.startsAt().equals(status.startsAt())) {
+      return new MeetingRescheduler(work, status, bodyFileOf(after), after)
+          .move(new ScheduleCommand.RescheduleMeeting(change.startsAt()));
+    }
+    return events.isEmpty() ? after : updateProjections(after, status.startsAt(), "called");
+  }
+
+  /** A new format comes with the details, because calendars count those as a revision. */
+  private List<JournalEvent> eventsApartFromStart(ScheduleCommand.ChangeMeeting change) {
+    MeetingDetails details = new MeetingDetails(change.link(), change.place(), change.minutes());
+    JournalEvent set = details.toEvent(status.meeting());
+    if (change.mode() != status.mode()) {
+      return List.of(new MeetingEvent.MeetingModeChanged(status.meeting(), change.mode()), set);
+    }
+    return details.equals(MeetingDetails.of(status.meeting(), journal.entries())) ? List.of() : List.of(set);
+  }
+
+  private BodyFile bodyFileOf(PartnershipData.StoredJournal entries) {
+    return work.bodyFile(entries, Optional.of(status.meeting()));
+  }
 
   PartnershipData.StoredJournal move(ScheduleCommand.RescheduleMeeting moveMeeting) {
     PartnershipData.StoredJournal after =

@@ -94,9 +94,17 @@ public record MeetingView(
     return permissions.canManage() && (caller.inBusinessUnit() || !caller.scrutineer());
   }
 
-  /** Whether the viewer may change the venue, length and joining link. */
+  /** Whether the viewer may change the format, venue, length and joining link. */
   public boolean canSetDetails() {
-    return permissions.canManage() && !caller.scrutineer() && !caller.closed();
+    return permissions.canManage() && !caller.scrutineer() && !caller.closed() && !status.cancelled();
+  }
+
+  /** Whether the viewer is offered this move, which they are until the meeting is under way. */
+  public boolean canMove(String item, AgendaOrder.Direction direction, Instant now) {
+    return caller.inBusinessUnit()
+        && canSendPack()
+        && !(hasBegun(now) && status.attended())
+        && order.move(status.meeting(), item, direction).isPresent();
   }
 
   public boolean canDeclareForOthers() {

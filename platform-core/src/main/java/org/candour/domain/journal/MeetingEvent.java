@@ -1,5 +1,6 @@
 package org.candour.domain.journal;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.body.MeetingMode;
@@ -20,6 +21,24 @@ public sealed interface MeetingEvent extends JournalEvent {
   /** A meeting was rescheduled. */
   @Stored("meeting-moved")
   record MeetingRescheduled(String meeting, EventTime startsAt) implements MeetingEvent {}
+
+  /** A meeting was changed from online to in person, or the other way. */
+  @Stored("meeting-mode-changed")
+  record MeetingModeChanged(String meeting, MeetingMode mode) implements MeetingEvent {}
+
+  /**
+   * A meeting's business and cases were put in order, or their numbers went out with a pack.
+   *
+   * @param items the ids of the items, in order
+   * @param numbers the numbers that can no longer change, by item; empty until the pack is sent
+   */
+  @Stored("agenda-ordered")
+  record AgendaOrdered(String meeting, List<String> items, Map<String, String> numbers) implements MeetingEvent {
+    public AgendaOrdered {
+      items = List.copyOf(items);
+      numbers = Map.copyOf(numbers);
+    }
+  }
 
   /** A meeting was cancelled. */
   @Stored("meeting-called-off")

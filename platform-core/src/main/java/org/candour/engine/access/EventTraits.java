@@ -217,11 +217,13 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(LearningEvent.RecommendationClassified.class, REVIEW, NO_TEXT, MAY_QUOTE);
     row(LearningEvent.SurveySent.class, REVIEW, NO_TEXT, MAY_QUOTE);
     row(MeetingEvent.MeetingInvitationAnswered.class, MEETING_PAPERS, NO_TEXT, ORIGINAL);
-    row(MeetingEvent.MeetingCalled.class, MEETING, NO_TEXT, ORIGINAL);
+    row(MeetingEvent.AgendaOrdered.class, MEETING_PAPERS, NO_TEXT, ORIGINAL);
+row(MeetingEvent.MeetingCalled.class, MEETING, NO_TEXT, ORIGINAL);
     row(MeetingEvent.MeetingCancelled.class, MEETING, ANNOUNCED, ORIGINAL);
     row(MeetingEvent.MeetingFileAttached.class, MEETING_PAPERS, SHARED, ORIGINAL);
     row(MeetingEvent.MeetingDetailsSet.class, MEETING_PAPERS, ANNOUNCED, ORIGINAL);
-    row(MeetingEvent.MeetingRescheduled.class, MEETING, NO_TEXT, ORIGINAL);
+    row(MeetingEvent.MeetingModeChanged.class, MEETING, NO_TEXT, ORIGINAL);
+row(MeetingEvent.MeetingRescheduled.class, MEETING, NO_TEXT, ORIGINAL);
     row(MinutesEvent.MinutesAnswered.class, MEETING_PAPERS, CONFINED, ORIGINAL);
     row(MinutesEvent.MinutesSent.class, MEETING_PAPERS, SHARED, ORIGINAL);
     row(NoteEvent.CaseNoteAdded.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);

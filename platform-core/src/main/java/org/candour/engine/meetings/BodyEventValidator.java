@@ -1,5 +1,7 @@
 package org.candour.engine.meetings;
 
+import org.candour.domain.journal.MeetingEvent.MeetingModeChanged;
+import org.candour.domain.journal.MeetingEvent.AgendaOrdered;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -95,6 +97,10 @@ record BodyEventValidator(
     } else if (event instanceof MeetingDetailsSet meetingLinked) {
       meeting(meetingLinked.meeting(), proposal.now())
           .ifPresent(m -> invitation(m).validateLink(meetingLinked));
+    } else if (event instanceof MeetingModeChanged changed) {
+      meeting(changed.meeting(), proposal.now()).ifPresent(m -> invitation(m).validateModeChange());
+    } else if (event instanceof AgendaOrdered ordered) {
+      meeting(ordered.meeting(), proposal.now()).ifPresent(m -> new AgendaOrderValidator(bodyFile, m, result).validate(ordered, isBusinessUnit()));
     } else if (event instanceof ItemListed listed) {
       meeting(listed.meeting()).ifPresent(m -> validateListing(listed, m));
     } else if (event instanceof MeetingFileAttached file) {

@@ -1,5 +1,6 @@
 package org.candour.engine.meetings;
 
+import org.candour.domain.journal.MeetingEvent.AgendaOrdered;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -89,6 +90,11 @@ public final class BusinessAgenda {
         .filter(item -> item.meeting().equals(Optional.of(meeting)))
         .sorted(Comparator.comparing(item -> !item.details().inPublic()))
         .toList();
+  }
+
+  /** Returns each order that was recorded for a meeting's agenda, earliest first. */
+  List<AgendaOrdered> orders(String meeting) {
+    return journal.active(AgendaOrdered.class).filter(ordered -> ordered.meeting().equals(meeting)).toList();
   }
 
   public Optional<BusinessItem> item(String meeting, String id) {

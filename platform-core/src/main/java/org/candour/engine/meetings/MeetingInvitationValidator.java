@@ -39,6 +39,13 @@ record MeetingInvitationValidator(
     }
   }
 
+  /** Minutes state the format, and what was sent does not change. */
+  void validateModeChange() {
+    if (!MinutesStatus.in(meeting.meeting(), bodyFile.journal()).sent().isEmpty()) {
+      result.addViolation(Reason.integrity("mode", "The format cannot be changed, because the minutes have been sent."));
+    }
+  }
+
   /**
    * Invitees reply for themselves. The business unit may record a reply it received, for example by
    * telephone.

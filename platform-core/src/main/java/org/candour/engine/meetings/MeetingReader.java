@@ -1,5 +1,7 @@
 package org.candour.engine.meetings;
 
+import org.candour.domain.journal.MeetingEvent.MeetingModeChanged;
+import org.candour.domain.journal.MeetingEvent;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -53,14 +55,16 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         .flatMap(called -> read(moved(called, bodyFile.journal())));
   }
 
-  /** Returns the meeting's calling event with its latest start time. */
+  /** Returns the meeting's calling event with its latest start time and format. */
   static MeetingCalled moved(MeetingCalled called, Journal journal) {
-    return journal
-        .active(MeetingRescheduled.class)
-        .filter(moved -> moved.meeting().equals(called.meeting()))
-        .reduce((earlier, later) -> later)
-        .map(moved -> new MeetingCalled(called.meeting(), moved.startsAt(), called.mode()))
-        .orElse(called);
+    return new MeetingCalled(
+        called.meeting(),
+        latest(MeetingRescheduled.class, called, journal).map(MeetingRescheduled::startsAt).orElse(called.startsAt()),
+        latest(MeetingModeChanged.class, called, journal).map(MeetingModeChanged::mode).orElse(called.mode()));
+  }
+
+  private static <T extends MeetingEvent> Optional<T> latest(Class<T> kind, MeetingCalled called, Journal journal) {
+    return journal.active(kind).filter(event -> event.meeting().equals(called.meeting())).reduce((earlier, later) -> later);
   }
 
   /**

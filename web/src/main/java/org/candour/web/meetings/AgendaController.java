@@ -1,5 +1,7 @@
 package org.candour.web.meetings;
 
+import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.JournalEntry;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -69,10 +71,10 @@ public class AgendaController extends AbstractTaskController {
         });
   }
 
-  /** The item that has just been listed is the last on the agenda. */
+  /** Opens the item that was listed last, wherever it comes on the agenda. */
   private static String itemUrl(MeetingView meeting) {
-    List<MeetingStatus.ItemStanding> items = meeting.status().items();
-    return MeetingPage.address(meeting) + Urls.of("items", items.get(items.size() - 1).item());
+    ItemListed listed = meeting.history().stream().map(JournalEntry::event).filter(ItemListed.class::isInstance).map(ItemListed.class::cast).reduce((earlier, later) -> later).orElseThrow();
+    return MeetingPage.address(meeting) + Urls.of("items", listed.item());
   }
 
   private AgendaForm open(FormData data) {

@@ -1,11 +1,18 @@
 package org.candour.web.meetings;
 
+import org.candour.web.common.form.FormPrefill;
+import org.candour.application.common.command.ScheduleCommand;
+import org.candour.engine.meetings.MeetingDetails;
+import org.candour.domain.body.MeetingMode;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormView;
+import java.util.function.Function;
 import java.util.List;
 import org.candour.application.meetings.MeetingView;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormFlow;
 
-/** The forms that reschedule and cancel a meeting. */
+/** The forms that change and cancel a meeting. */
 public record MeetingChangeForm(MeetingView view) {
   public static final Control<String> REASON =
       Control.narrative("reason", "The reason")
@@ -15,14 +22,44 @@ public record MeetingChangeForm(MeetingView view) {
    * View model of either form.
    *
    * @param items the undecided agenda items, which the change also affects
+   * @param held whether it has been held, so that it can no longer be moved or cancelled
    */
   public record View(
-      String meeting, String address, List<String> items, MeetingDateWarnings proposed) {}
+      String meeting, String address, List<String> items, MeetingDateWarnings proposed, boolean held, MeetingDetailsFields details) {}
 
-  public FormFlow reschedule(MeetingDateWarnings warnings) {
-    return flow("meetings/reschedule.vm", "Reschedule the meeting", warnings)
-        .controls(MeetingControls.STARTS)
+  public FormFlow change(MeetingDateWarnings warnings) {
+    return flow("meetings/change.vm", "Change the meeting", warnings)
+        .editing(stored())
+        .controls(MeetingControls.STARTS.onlyIf(this::changesStart), MeetingControls.MODE, MeetingControls.PLACE, MeetingControls.LINK)
         .refusalAt("startsAt", "starts");
+  }
+
+  private FormData stored() {
+    FormData start = view.permissions().canChange() ? start() : FormData.empty();
+    return MeetingDetailsFields.with(start, view.details())
+        .with(MeetingControls.MODE.name(), view.status().mode() == MeetingMode.REMOTE ? "remote" : "room");
+  }
+
+  private FormData start() {
+    return FormPrefill.with(MeetingControls.STARTS.name(), view.status().startsAt());
+  }
+
+  /** Compares what the form shows, which is the start to the minute. */
+  public boolean changesStart(FormData data) {
+    return data.fields().containsKey(MeetingControls.STARTS.name() + "-day")
+        && !MeetingControls.STARTS.find(data).equals(MeetingControls.STARTS.find(start()));
+  }
+
+  /** Builds the command. An answer that the form did not ask for keeps its value. */
+  public ScheduleCommand.ChangeMeeting command(FormData data) {
+    MeetingDetails details = MeetingDetailsFields.read(data, view.details());
+    return new ScheduleCommand.ChangeMeeting(
+        changesStart(data) ? MeetingControls.STARTS.get(data) : view.status().startsAt(),
+        MeetingControls.MODE.find(data).isPresent() ? MeetingControls.mode(data) : view.status().mode(),
+        details.link(),
+        details.place(),
+        // The form shows the default length if none was given, which is no change.
+        details.minutes().filter(minutes -> minutes != MeetingDetails.DEFAULT_MINUTES || view.details().minutes().isPresent()));
   }
 
   public FormFlow cancel() {
@@ -37,9 +74,9 @@ public record MeetingChangeForm(MeetingView view) {
             .flatMap(item -> view.label(item).stream())
             .map(label -> label.title() + ": " + label.stepName())
             .toList();
-    View model = new View(MeetingPage.title(view), MeetingPage.address(view), undecided, warnings);
-    // Neither page asks when it happened, so a refusal about that has no control.
-    return FormFlow.of(template, MeetingPage.subpage(view.caller(), view, title), form -> model)
+    Function<FormView, Object> model = form -> new View(MeetingPage.title(view), MeetingPage.address(view), undecided, warnings, !view.permissions().canChange(), MeetingDetailsFields.of(form.data(), view.details()));
+// Neither page asks when it happened, so a refusal about that has no control.
+    return FormFlow.of(template, MeetingPage.subpage(view.caller(), view, title), model)
         .acceptingPastEvent()
         .refusalAt("happened", "");
   }

@@ -33,15 +33,15 @@ public record MeetingDetailsFields(String place, List<Pick> lengths, String link
         details.link());
   }
 
-  public static FormData stored(MeetingDetails details) {
-    return FormData.empty()
+  /** Returns the form with these details filled in. */
+static FormData with(FormData form, MeetingDetails details) { return form
         .with(LINK, details.link())
         .with(PLACE, details.place())
         .with(MINUTES, details.minutes().orElse(MeetingDetails.DEFAULT_MINUTES).toString());
   }
 
   /** Returns the submitted details. A field that the form did not have keeps its current value. */
-  public static MeetingDetails read(FormData form, MeetingDetails current) {
+  static MeetingDetails read(FormData form, MeetingDetails current) {
     return new MeetingDetails(
         form.fields().containsKey(LINK) ? form.text(LINK) : current.link(),
         form.fields().containsKey(PLACE) ? form.text(PLACE) : current.place(),
@@ -51,7 +51,7 @@ public record MeetingDetailsFields(String place, List<Pick> lengths, String link
             : current.minutes());
   }
 
-  public static MeetingCommand command(MeetingDetails details) {
+  private static MeetingCommand command(MeetingDetails details) {
     return new ScheduleCommand.SetMeetingDetails(
         details.link(), details.place(), details.minutes());
   }

@@ -15,10 +15,9 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question.Pick;
 
 /**
- * Shows the replies to a meeting's invitations, and its venue, length and joining link.
+ * Shows the replies to a meeting's invitations, and its joining link.
  *
  * @param link the joining URL; empty if there is none
- * @param canSetDetails whether the user may change the venue, length and link
  * @param rows the expected attendees, shown to those who manage the body's meetings
  * @param summary the number of replies of each kind; empty if the user sees only their own
  * @param people those for whom the user may reply; empty if the meeting is over or the user is not
@@ -27,15 +26,13 @@ import org.candour.web.common.form.Question.Pick;
  */
 public record RsvpPanel(
     String link,
-    MeetingDetailsFields details,
-    boolean canSetDetails,
+    
     List<Row> rows,
     String summary,
     List<Pick> people,
     String comes,
     List<Pick> deputies,
-    FormData storedReply,
-    FormData storedDetails) {
+    FormData storedReply) {
   public static final Control<PersonId> PERSON =
       MeetingControls.person("expected", "Select the person who has replied");
   public static final Control<String> COMES =
@@ -53,8 +50,7 @@ public record RsvpPanel(
         invitees.stream().flatMap(invitee -> invitee.deputies().stream()).distinct();
     return new RsvpPanel(
         view.details().link(),
-        MeetingDetailsFields.of(formData, view.details()),
-        view.canSetDetails(),
+        
         seesAll ? view.expected().stream().map(invitee -> row(view, invitee)).toList() : List.of(),
         seesAll && !view.isOver(now) ? summary(view.expected()) : "",
         picks(
@@ -63,8 +59,7 @@ public record RsvpPanel(
             PERSON.find(formData).orElse(view.caller().user().person()).value()),
         COMES.find(formData).orElse(ownReply(view)),
         picks(view, deputies, formData.text(DEPUTY)),
-        replyOf(view),
-        MeetingDetailsFields.stored(view.details()));
+        replyOf(view));
   }
 
   /** Returns the user's own reply, as the form shows it. */

@@ -31,7 +31,7 @@ public final class MeetingViewFixture {
         caller,
         caller.framework(),
         status,
-        new AgendaOrder(List.of()),
+        order(status.items().stream().map(MeetingStatus.ItemStanding::item).toList()),
         seats,
         maySit,
         new MeetingView.CaseItems(Map.of(), Map.of(), Map.of(), Map.of()),
@@ -47,6 +47,11 @@ public final class MeetingViewFixture {
             Optional.empty(),
             List.of()),
         new MeetingView.Permissions(true, false, false));
+  }
+
+  /** Numbers these items from 1. */
+  public static AgendaOrder order(List<String> items) {
+    return new AgendaOrder(items.stream().map(item -> new AgendaOrder.Position(item, Integer.toString(items.indexOf(item) + 1), false)).toList(), Map.of());
   }
 
   /** Copies the view with this label and these warnings for the case of its first item. */

@@ -327,7 +327,8 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(RELEASE_1_2, ReviewEvent.ReviewEndedEarly.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
-          addedIn(
+          addedIn(UNRELEASED, MeetingEvent.AgendaOrdered.class, MeetingEvent.MeetingModeChanged.class).fallingBackTo(MeetingEvent.MeetingDetailsSet.class),
+addedIn(
                   UNRELEASED,
                   ProtectionEvent.ProtectionCarried.class,
                   ProtectionEvent.ProtectionReviewed.class)

@@ -1,5 +1,6 @@
 package org.candour.api.meetings.business;
 
+import org.candour.engine.meetings.AgendaOrder;
 import static org.candour.api.common.json.JsonResponse.nonEmpty;
 
 import java.time.Instant;
@@ -35,8 +36,7 @@ public record BusinessResponse(
 
   /** An item, with the quorum and the voters for its kind of business. */
   public record ItemResponse(
-      String item,
-      String title,
+      String item, Optional<String> number, String title,
       Optional<String> summary,
       Optional<String> business,
       boolean inPublic,
@@ -82,7 +82,7 @@ public record BusinessResponse(
         view.meeting().meeting(),
         view.tag(),
         view.meetsInPublic(),
-        view.items().stream().map(BusinessResponse::item).toList(),
+        view.items().stream().map(item -> item(item, view.order())).toList(),
         view.hidden(),
         view.questions().stream()
             .map(
@@ -98,11 +98,10 @@ public record BusinessResponse(
         view.published());
   }
 
-  private static ItemResponse item(BusinessView.Item shown) {
+  private static ItemResponse item(BusinessView.Item shown, AgendaOrder order) {
     BusinessItem item = shown.item();
     return new ItemResponse(
-        item.id(),
-        item.details().title(),
+        item.id(), order.numberOf(item.id()), item.details().title(),
         nonEmpty(item.details().summary()),
         item.details().business(),
         item.details().inPublic(),

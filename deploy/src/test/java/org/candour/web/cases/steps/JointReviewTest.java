@@ -74,7 +74,7 @@ class JointReviewTest {
       assertThat(MeetingScreen.of(meeting, Optional.empty(), "", DemoFixture.START).agenda())
           .extracting(
               entry ->
-                  entry.number() + entry.part() + " " + entry.detail().replaceFirst(", MK-.*", ""))
+                  entry.number() + " " + entry.detail().replaceFirst(", MK-.*", ""))
           .containsExactly(
               "1a Panel's recommendation: Rapid Review (adult)",
               "1b Panel's recommendation: Rapid Review (domestic homicide)");

@@ -1,5 +1,6 @@
 package org.candour.application.common.command;
 
+import org.candour.engine.meetings.AgendaOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,11 @@ public sealed interface AgendaCommand extends MeetingCommand {
   @Stored("ListItem")
   @CommandLabel("Add a case to an agenda")
   record ListItem(String reference, String review, String step) implements AgendaCommand {}
+
+  /** Moves an item of business or a case one place. */
+  @Stored("MoveItem")
+  @CommandLabel("Change the order of an agenda")
+  record MoveItem(String item, AgendaOrder.Direction direction) implements AgendaCommand {}
 
   /** Declares an interest in an item, which is also a conflict of interest in its case. */
   @Stored("DeclareInterest")

@@ -1,5 +1,6 @@
 package org.candour.application.common.command;
 
+import org.candour.domain.body.MeetingMode;
 import java.util.Optional;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
@@ -11,6 +12,11 @@ public sealed interface ScheduleCommand extends MeetingCommand {
   @Stored("MoveMeeting")
   @CommandLabel("Reschedule a meeting")
   record RescheduleMeeting(EventTime startsAt) implements ScheduleCommand {}
+
+  /** Replaces every answer that a meeting was booked with. Only what differs is recorded. */
+  @Stored("ChangeMeeting")
+  @CommandLabel("Change a meeting")
+  record ChangeMeeting(EventTime startsAt, MeetingMode mode, String link, String place, Optional<Integer> minutes) implements ScheduleCommand {}
 
   /** Cancels the meeting. */
   @Stored("CallOffMeeting")

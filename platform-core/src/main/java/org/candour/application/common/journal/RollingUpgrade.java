@@ -1,5 +1,6 @@
 package org.candour.application.common.journal;
 
+import org.candour.domain.journal.MeetingEvent;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ public final class RollingUpgrade {
 
   /** The kinds of entry that no release has yet. */
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
-      Set.of(ProtectionEvent.ProtectionCarried.class, ProtectionEvent.ProtectionReviewed.class);
+      Set.of(MeetingEvent.AgendaOrdered.class, MeetingEvent.MeetingModeChanged.class, ProtectionEvent.ProtectionCarried.class, ProtectionEvent.ProtectionReviewed.class);
 
   private static final Set<Class<? extends JournalEvent>> RELEASE_1_2_EVENTS =
       Set.of(ReviewEvent.ReviewEndedEarly.class);

@@ -1,5 +1,6 @@
 package org.candour.application.meetings.business;
 
+import org.candour.engine.meetings.AgendaOrder;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -36,8 +37,7 @@ public record BusinessView(
     Caller caller,
     MeetingStatus meeting,
     Constitution rules,
-    List<Item> items,
-    int hidden,
+    List<Item> items, AgendaOrder order, int hidden,
     List<BusinessAgenda.Question> questions,
     Optional<String> stream,
     Optional<Instant> published,

@@ -1,5 +1,6 @@
 package org.candour.application.meetings.business;
 
+import org.candour.engine.meetings.AgendaOrder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,8 @@ public record BusinessViewBuilder(RequestContext request, Optional<Instant> sett
   /** Builds the view of a journal that is already loaded. The caller has checked the access. */
   public BusinessView of(BodyFile bodyFile, MeetingStatus meeting, String tag) {
     BusinessAgenda agenda = BusinessAgenda.of(bodyFile);
-    List<BusinessItem> all = agenda.at(meeting.meeting());
+    AgendaOrder order = AgendaOrder.of(agenda, meeting);
+List<BusinessItem> all = order.sorted(agenda.at(meeting.meeting()), BusinessItem::id);
     List<BusinessItem> visible = all.stream().filter(this::isVisible).toList();
     Map<String, List<ItemContent>> content = new ItemContentReader(request, agenda).of(visible);
     List<BusinessView.Item> items =
@@ -74,8 +76,7 @@ public record BusinessViewBuilder(RequestContext request, Optional<Instant> sett
         request.caller(),
         meeting.only(Set.of()),
         BusinessSitting.rules(bodyFile, meeting),
-        items,
-        all.size() - items.size(),
+        items, order, all.size() - items.size(),
         agenda.questions(meeting.meeting()),
         agenda.stream(meeting.meeting()),
         agenda.publication(meeting.meeting()).map(entry -> entry.metadata().recorded()),

@@ -1,5 +1,6 @@
 package org.candour.application.meetings.business;
 
+import org.candour.engine.meetings.AgendaOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,15 +28,15 @@ import org.candour.engine.meetings.QuorumRecord;
  * @param published the body's journal as it was when the meeting was published
  * @param items the items that were public then and still are
  */
-record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<BusinessItem> items) {
+record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<BusinessItem> items, AgendaOrder order) {
 
   String write(List<BusinessAgenda.Question> questions, long exempt) {
     List<String> lines = new ArrayList<>();
     lines.add(introduction(meeting));
     lines.add(ReleaseRow.HEADING + "Agenda");
-    for (int i = 0; i < items.size(); i++) {
-      lines.add((i + 1) + ". " + items.get(i).details().title());
-      lines.add(items.get(i).details().summary());
+    for (BusinessItem listed : items) {
+      lines.add(number(listed) + ". " + listed.details().title());
+      lines.add(listed.details().summary());
     }
     if (exempt > 0) {
       lines.add("The public are excluded for " + Plural.count(exempt, "exempt item") + ".");
@@ -55,7 +56,9 @@ record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<Busines
     return lines.stream().filter(line -> !line.isBlank()).collect(Collectors.joining("\n"));
   }
 
-  static String introduction(MeetingStatus meeting) {
+  private String number(BusinessItem item) { return order.numberOf(item.id()).orElseThrow(); }
+
+static String introduction(MeetingStatus meeting) {
     if (meeting.cancelled()) {
       return "This meeting has been cancelled.";
     }
@@ -78,17 +81,17 @@ record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<Busines
             .map(seat -> seatName(body, seat))
             .collect(Collectors.joining("; ", "Members present: ", ".")));
     lines.add(new QuorumRecord(sent, meeting).general());
-    for (int i = 0; i < items.size(); i++) {
+    for (BusinessItem listed : items) {
       // Minutes that were confirmed while an item was exempt were not written for the public.
       Optional<BusinessItem> minuted =
           agenda
-              .item(meeting.meeting(), items.get(i).id())
+              .item(meeting.meeting(), listed.id())
               .filter(item -> item.details().inPublic())
               .filter(item -> item.isTouched() || confirmed.texts().containsKey(item.id()));
       if (minuted.isPresent()) {
-        lines.add(ReleaseRow.HEADING + "Item " + (i + 1) + ": " + items.get(i).details().title());
+        lines.add(ReleaseRow.HEADING + "Item " + number(listed) + ": " + listed.details().title());
         lines.add(
-            Optional.ofNullable(confirmed.texts().get(items.get(i).id()))
+            Optional.ofNullable(confirmed.texts().get(listed.id()))
                 .map(Value::displayText)
                 .orElse(""));
         lines.addAll(record(new ItemRecord(sent, meeting, minuted.get()), body));

@@ -1,5 +1,6 @@
 package org.candour.application.meetings.business;
 
+import org.candour.engine.meetings.AgendaOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -164,8 +165,8 @@ public record PublicMeetings(
     BodyFile published = upTo(current, sequence);
     BusinessAgenda then = BusinessAgenda.of(published);
     BusinessAgenda today = BusinessAgenda.of(current);
-    List<BusinessItem> items =
-        then.at(id).stream()
+    AgendaOrder order = order(current.body(), id);
+    List<BusinessItem> items = order.sorted(then.at(id), BusinessItem::id).stream()
             .filter(
                 item ->
                     isPublic(item)
@@ -181,7 +182,7 @@ public record PublicMeetings(
             .map(BusinessAgenda.Question::sequence)
             .collect(Collectors.toSet());
     String text =
-        new PublicMeetingText(published, meeting, items)
+        new PublicMeetingText(published, meeting, items, order)
             .write(
                 then.questions(id).stream()
                     .filter(question -> questions.contains(question.sequence()))
@@ -192,6 +193,12 @@ public record PublicMeetings(
             .flatMap(item -> papers(item, today.item(id, item.id()).orElseThrow()).stream())
             .toList();
     return row(meeting, at, text, today.stream(id).orElse(""), papers);
+  }
+
+  /** The numbers depend on which cases are still on the agenda, so those are loaded too. */
+  private AgendaOrder order(String body, String meeting) {
+    BodyFile withCases = data.bodyFile(body, data.bodyJournal(body), Optional.of(meeting), now);
+    return AgendaOrder.of(BusinessAgenda.of(withCases), status(withCases, meeting).orElseThrow());
   }
 
   private static boolean isPublic(BusinessItem item) {

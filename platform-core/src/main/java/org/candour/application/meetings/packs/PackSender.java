@@ -1,5 +1,8 @@
 package org.candour.application.meetings.packs;
 
+import org.candour.application.meetings.BodyJournal;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.application.common.journal.RollingUpgrade;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -149,7 +152,8 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
       throw RollbackException.refused(
           Reason.input("answers", "Answer only the questions that sending this pack asks."));
     }
-    preparer.update();
+    fixNumbers();
+preparer.update();
     tasks().stream()
         .filter(task -> task.obstacle().isEmpty())
         .forEach(task -> complete(context, task, answers));
@@ -174,6 +178,14 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
             together.get(0).number(),
             latest.number(),
             builtBeforehand ? together.stream().mapToInt(PackRow::pages).sum() : 0);
+  }
+
+  /** An upgrade must not hold up a pack, so while one is under way the numbers stay open. */
+  private void fixNumbers() {
+    if (!RollingUpgrade.refuses(MeetingEvent.AgendaOrdered.class, request.tx())) {
+      BodyJournal journal = new BodyJournal(new CommandContext(request, CommandOptions.now()), target.body());
+      meeting().order().fix(target.meeting()).ifPresent(fixed -> journal.add(target.meeting(), fixed));
+    }
   }
 
   private static RollbackException refused(String message, String remedy) {

@@ -32,6 +32,13 @@ public final class FormPrefill {
     return new FormData(form);
   }
 
+  /** Returns form data in which a date control has this date, and its time if it has one. */
+  public static FormData with(String name, EventTime when) {
+    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
+    put(form, name, when);
+    return new FormData(form);
+  }
+
   private static void rows(
       MultivaluedMap<String, String> form, String name, Field field, Value.Rows group) {
     int number = 1;

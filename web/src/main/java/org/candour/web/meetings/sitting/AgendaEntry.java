@@ -1,5 +1,6 @@
 package org.candour.web.meetings.sitting;
 
+import org.candour.application.meetings.business.AgendaLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,16 +20,13 @@ import org.candour.web.meetings.MeetingPage;
 /**
  * A line of a meeting's agenda.
  *
- * @param number its place on the agenda; 0 if it has been removed
- * @param part its letter, if its item has a decision for each of several reviews; otherwise empty
+ * @param number such as "2" or "2a"; empty if it has been removed
  * @param url the meeting's page with this item open
  * @param status how it ended; empty until it has been taken
  */
 public record AgendaEntry(
     String id,
-    int number,
-    String part,
-    String title,
+    String number, String title,
     String url,
     String detail,
     String status,
@@ -38,29 +36,18 @@ public record AgendaEntry(
   /** Returns the items in the order of the pack and the minutes, and then any that were removed. */
   static List<AgendaEntry> all(MeetingView view, Optional<BusinessView> business) {
     List<AgendaEntry> entries = new ArrayList<>();
-    business.ifPresent(
-        ordinary ->
-            ordinary.agenda().forEach(item -> entries.add(of(ordinary, item, entries.size() + 1))));
-    int number = entries.size();
-    char letter = 'a';
-    List<ItemStanding> items = view.status().items();
-    for (int i = 0; i < items.size(); i++) {
-      boolean continues = i > 0 && items.get(i).isJointWith(items.get(i - 1));
-      boolean joint =
-          continues || (i + 1 < items.size() && items.get(i).isJointWith(items.get(i + 1)));
-      if (continues) {
-        letter++;
-      } else {
-        number++;
-        letter = 'a';
+    for (AgendaLine line : AgendaLine.all(view, business)) {
+      if (line instanceof AgendaLine.OfCase inCase) {
+        entries.add(of(view, inCase));
+      } else if (line instanceof AgendaLine.OfBusiness ordinary) {
+        entries.add(of(business.orElseThrow(), ordinary.item(), line.number()));
       }
-      entries.add(of(view, items.get(i), number, joint ? String.valueOf(letter) : ""));
     }
     business.ifPresent(
         ordinary ->
             ordinary.items().stream()
                 .filter(item -> item.item().hasOutcome(ItemOutcome.REMOVED))
-                .forEach(item -> entries.add(of(ordinary, item, 0))));
+                .forEach(item -> entries.add(of(ordinary, item, ""))));
     return entries;
   }
 
@@ -71,13 +58,12 @@ public record AgendaEntry(
             untaken.stream().filter(AgendaEntry::isCase),
             entries.stream().filter(AgendaEntry::isCase).filter(entry -> untaken.isEmpty()),
             untaken.stream(),
-            entries.stream().filter(entry -> entry.number() > 0))
+            entries.stream().filter(AgendaEntry::isListed))
         .flatMap(candidates -> candidates)
         .findFirst();
   }
 
-  private static AgendaEntry of(MeetingView view, ItemStanding item, int number, String part) {
-    MeetingView.CaseLabel label = view.label(item).orElseThrow();
+  private static AgendaEntry of(MeetingView view, AgendaLine.OfCase line) { ItemStanding item = line.item(); MeetingView.CaseLabel label = line.label();
     Optional<String> subject = Optional.ofNullable(view.caseItems().subjects().get(item.item()));
     String outcome = CaseItemPanel.outcome(view, item);
     boolean doubted =
@@ -85,9 +71,7 @@ public record AgendaEntry(
     String status = doubted ? "Awaiting confirmation" : "Concluded";
     return new AgendaEntry(
         item.item(),
-        number,
-        part,
-        subject.orElse(label.title()),
+        line.number(), subject.orElse(label.title()),
         MeetingPage.address(view) + Urls.of("items", item.item()),
         (outcome.isEmpty() ? label.stepName() : outcome)
             + (subject.isPresent() ? ", " + label.reference() : ""),
@@ -96,7 +80,7 @@ public record AgendaEntry(
         true);
   }
 
-  private static AgendaEntry of(BusinessView view, BusinessView.Item item, int number) {
+  private static AgendaEntry of(BusinessView view, BusinessView.Item item, String number) {
     int papers =
         (int)
             item.item().papers().stream()
@@ -124,9 +108,7 @@ public record AgendaEntry(
             .orElse(false);
     return new AgendaEntry(
         item.item().id(),
-        number,
-        "",
-        item.title(),
+        number, item.title(),
         MeetingPage.businessUrl(
             view.caller(), view.meeting().body(), view.meeting().meeting(), item.item().id()),
         labels,
@@ -135,7 +117,8 @@ public record AgendaEntry(
         false);
   }
 
-  public String numbered() {
-    return number == 0 ? title : number + part + ". " + title;
+  boolean isListed() { return !number.isEmpty(); }
+
+ public String numbered() { return number.isEmpty() ? title : number + ". " + title;
   }
 }

@@ -111,7 +111,7 @@ public record AttendanceTable(
         !view.isOver(screen.now())
             && view.canDeclareForOthers()
             && screen.agenda().stream()
-                .anyMatch(entry -> entry.number() > 0 && !entry.status().isEmpty()),
+                .anyMatch(entry -> entry.isListed() && !entry.status().isEmpty()),
         view.caller().canManageAccounts() ? Urls.inPartnership(view.caller(), "people") : "");
   }
 
@@ -147,8 +147,8 @@ public record AttendanceTable(
   private static String withdraws(MeetingScreen screen, PersonId person) {
     List<String> numbers =
         screen.agenda().stream()
-            .filter(entry -> entry.number() > 0 && !screen.sitting(entry).includes(person))
-            .map(entry -> Integer.toString(entry.number()))
+            .filter(entry -> entry.isListed() && !screen.sitting(entry).includes(person))
+            .map(AgendaEntry::number)
             .toList();
     return numbers.isEmpty() || Roll.findPresent(screen.view(), person).isEmpty()
         ? ""

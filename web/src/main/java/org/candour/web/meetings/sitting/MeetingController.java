@@ -1,5 +1,7 @@
 package org.candour.web.meetings.sitting;
 
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.engine.meetings.AgendaOrder.Direction;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -84,48 +86,61 @@ public class MeetingController extends AbstractMeetingController {
             FlashMessage.INVITATION_ANSWERED);
   }
 
-  /** Sets the venue, length and joining link. */
+  /** Puts an item one place higher or lower, and returns to it. */
+  @POST
+  @Path("order")
+  public Response order(FormData data) {
+    Direction direction = data.text("up").isEmpty() ? Direction.DOWN : Direction.UP;
+    String item = data.text(direction == Direction.UP ? "up" : "down");
+    MeetingScreen screen = load().opening(data.text("at"));
+    return flow(screen)
+        .submit(
+            data,
+            options -> executeNow(new AgendaCommand.MoveItem(item, direction)),
+            view -> PageResponses.redirectTo(screen.url() + "#agenda-" + item));
+  }
+
+  @GET
+  @Path("order")
+  public Response orderForm(@Context UriInfo asked) {
+    return form(asked);
+  }
+
+  /** Receives the venue, length and joining link from a page of an earlier release. */
   @POST
   @Path("link")
   public Response link(FormData sent) {
-    MeetingScreen screen = load();
-    MeetingDetails details = screen.view().details();
-    return flow(screen)
-        .refusalsAt(MeetingControls.LINK.name())
-        .editing(MeetingDetailsFields.stored(details))
-        .controls(MeetingControls.PLACE, MeetingControls.LINK)
-        .save(
-            sent,
-            (data, options) ->
-                executeNow(MeetingDetailsFields.command(MeetingDetailsFields.read(data, details))),
-            MeetingPage.address(screen.view()),
-            FlashMessage.LINKED);
+    return change(sent);
   }
 
   @GET
   @Path("move")
-  public Response rescheduleForm() {
-    return changeForm().reschedule(MeetingDateWarnings.NONE).show();
+  public Response showChangeForm() {
+    return changeForm().change(MeetingDateWarnings.NONE).show();
   }
 
-  /** Reschedules the meeting. Warnings about the new date are shown first. */
+  /** Changes any answer on the booking form. Warnings about a new date are shown first. */
   @POST
   @Path("move")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response reschedule(FormData data) {
+  public Response change(FormData sent) {
+    MeetingChangeForm form = changeForm();
+    return form.change(MeetingDateWarnings.NONE).merge(sent, data -> change(form, data));
+  }
+
+  private Response change(MeetingChangeForm form, FormData data) {
     MeetingDateWarnings warnings =
-        MeetingDateWarnings.of(
-            data, day -> meetingService.dateWarnings(user(), body, meeting, day));
-    FormFlow flow = changeForm().reschedule(warnings);
+        form.changesStart(data)
+            ? MeetingDateWarnings.of(data, day -> meetingService.dateWarnings(user(), body, meeting, day))
+            : MeetingDateWarnings.NONE;
+    FormFlow flow = form.change(warnings);
     if (warnings.needsConfirmation(data)) {
       return flow.ifValid(data, () -> flow.show(data));
     }
     return flow.submit(
         data,
-        options ->
-            execute(
-                new ScheduleCommand.RescheduleMeeting(MeetingControls.STARTS.get(data)), options),
-        view -> redirect(view, FlashMessage.RESCHEDULED));
+        options -> execute(form.command(data), options),
+        view -> redirect(view, form.changesStart(data) ? FlashMessage.RESCHEDULED : FlashMessage.LINKED));
   }
 
   @GET

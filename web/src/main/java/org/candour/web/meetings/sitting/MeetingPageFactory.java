@@ -1,5 +1,6 @@
 package org.candour.web.meetings.sitting;
 
+import org.candour.engine.meetings.AgendaOrder.Direction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,13 +105,17 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
   private SittingPage.Agenda agenda(String address) {
     Optional<BusinessView> business = screen.business();
     return new SittingPage.Agenda(
-        screen.agenda().stream().filter(entry -> entry.number() > 0).toList(),
-        screen.agenda().stream().filter(entry -> entry.number() == 0).toList(),
+        screen.agenda().stream().filter(AgendaEntry::isListed).toList(),
+        screen.agenda().stream().filter(entry -> !entry.isListed()).toList(), movable(Direction.UP), movable(Direction.DOWN),
         business.map(BusinessView::hidden).orElse(0),
         business.isPresent()
             ? List.of()
             : view().agenda().stream().map(AgendaItem::displayText).toList(),
         business.filter(BusinessView::canContribute).isPresent() ? address + "/add-item" : "");
+  }
+
+  private List<String> movable(Direction direction) {
+    return screen.agenda().stream().map(AgendaEntry::id).filter(item -> view().canMove(item, direction, screen.now())).toList();
   }
 
   private List<Option> mayWithdraw(Optional<CaseItemPanel> inCase) {
@@ -131,8 +136,7 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
       links.add(Link.to("Minutes", address + "/minutes"));
     }
     if (view().permissions().canChange()) {
-      links.add(Link.to("Change or cancel", address + "/move"));
-    }
+      links.add(Link.to("Change or cancel", address + "/move")); } else if (view().canSetDetails()) { links.add(Link.to("Change the details", address + "/move")); }
     return links;
   }
 

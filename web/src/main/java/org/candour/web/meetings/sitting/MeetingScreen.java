@@ -33,7 +33,9 @@ public record MeetingScreen(
     return new MeetingScreen(view, business, agenda, open, now);
   }
 
-  public Optional<ItemStanding> openCase() {
+  MeetingScreen opening(String item) { return of(view, business, item, now); }
+
+public Optional<ItemStanding> openCase() {
     return open.flatMap(entry -> view.status().item(entry.id()));
   }
 

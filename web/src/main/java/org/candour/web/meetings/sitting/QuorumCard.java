@@ -46,7 +46,7 @@ public record QuorumCard(
     String forItem =
         screen
             .open()
-            .filter(entry -> entry.number() > 0)
+            .filter(AgendaEntry::isListed)
             .map(entry -> " for item " + entry.number())
             .orElse("");
     boolean taken = screen.open().filter(entry -> !entry.status().isEmpty()).isPresent();

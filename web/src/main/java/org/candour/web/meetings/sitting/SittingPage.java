@@ -65,13 +65,14 @@ public record SittingPage(
   /**
    * What the meeting takes.
    *
+   * @param canMoveUp the ids of the items that the user may move up
    * @param hidden the number of items that the user cannot see
    * @param standing the framework's standing items, for a user who does not see ordinary business
    * @param addUrl where to add an item; empty if the user may not
    */
   public record Agenda(
       List<AgendaEntry> entries,
-      List<AgendaEntry> removed,
+      List<AgendaEntry> removed, List<String> canMoveUp, List<String> canMoveDown,
       int hidden,
       List<String> standing,
       String addUrl) {}

@@ -1,5 +1,6 @@
 package org.candour.web.meetings.sitting;
 
+import org.candour.web.RecordCopy;
 import static org.candour.web.TestPageRenderer.flowOf;
 
 import java.time.Instant;
@@ -46,7 +47,7 @@ public final class MeetingPages {
         MeetingViewFixture.of(
             business.caller(), business.meeting(), List.of(), List.of(), List.of(), List.of());
     return html(
-        MeetingScreen.of(view, Optional.of(business), item, business.now()),
+        MeetingScreen.of(RecordCopy.with(view, "order", business.order()), Optional.of(business), item, business.now()),
         data,
         Optional.empty(),
         business
