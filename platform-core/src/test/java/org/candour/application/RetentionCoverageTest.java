@@ -67,7 +67,7 @@ class RetentionCoverageTest {
       audit bodies business document referral standing
       addressedBy attended finding findings themes
       action actions agencies agency answer appointment body caseId concept declarations
-      drawn duty field hash instead item kinds meeting member option organisation outcome
+      drawn duty field hash instead item items kinds meeting member numbers option organisation outcome
       places populationHash promise questions reading recommendation reference release restore review reviews role
       rule seat section sections server step subject supersededBy text to type webhook""";
 

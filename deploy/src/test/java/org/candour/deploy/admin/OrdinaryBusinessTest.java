@@ -26,9 +26,11 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
@@ -55,6 +57,7 @@ import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.validation.Strictness;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AutoClose;
@@ -359,6 +362,19 @@ class OrdinaryBusinessTest {
         .containsExactly("action-1", "action-2");
     assertThat(casework.actions().ofCase(user("health"), actions.get(0).reference())).hasSize(2);
     assertThat(minutes()).contains("Write a plan.");
+  }
+
+  @Test
+  void the_public_see_the_order_and_numbers_that_members_do() {
+    add("Wardens", Optional.empty());
+    String welcome = add("Welcome", Optional.empty());
+    AgendaCommand.MoveItem up = new AgendaCommand.MoveItem(welcome, AgendaOrder.Direction.UP);
+    done(casework.meetings().execute(CLERK, CSP, meeting, up, CommandOptions.now()));
+
+    int number = Integer.parseInt(view().order().numberOf(welcome).orElseThrow());
+    assertThat(titles(view())).containsSubsequence("Welcome", "Wardens");
+    assertThat(casework.business().preview(CLERK, CSP, meeting).orElseThrow().release().summary())
+        .containsSubsequence(number + ". Welcome", (number + 1) + ". Wardens");
   }
 
   @Test

@@ -284,6 +284,11 @@ record CanarySteps(CanaryCase subject) {
         UNIT,
         "{'do': 'set-meeting-details', 'place': '$MEETING_VENUE', 'link': 'https://video.example.org/%s'}",
         subject.disclosures().word(Canary.JOINING_LINK));
+    subject.onMeeting(
+        UNIT,
+        "{'do': 'change-meeting', 'startsAt': '%s', 'mode': 'in-room', 'minutes': 90, 'place': '$MEETING_VENUE', 'link': 'https://video.example.org/%s'}",
+        now,
+        subject.disclosures().word(Canary.JOINING_LINK));
     JsonNode file = subject.attach(UNIT, subject.meetingUrl(), "", Canary.MEETING_FILE);
     subject.remember("meeting file", file.path("file").asText());
     subject.remember("meeting file entry", file.path("place").asText());

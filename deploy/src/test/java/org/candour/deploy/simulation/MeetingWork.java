@@ -23,6 +23,7 @@ import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.meetings.packs.PackDispatch;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.work.home.ListedTask;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
@@ -106,6 +107,26 @@ record MeetingWork(Visit visit) {
     return "pack sent";
   }
 
+  /** The task belongs to the meeting and not to a case, so it is done when the meeting is held. */
+  private void sendLatePapers(CaseView.MeetingLink meeting) {
+    if (hasLatePapers(meeting)) {
+      sendPack(meeting);
+      if (hasLatePapers(meeting)) {
+        throw new Attempts.Refusal("Sending the late papers does not end the task.");
+      }
+    }
+  }
+
+  private boolean hasLatePapers(CaseView.MeetingLink meeting) {
+    return visit
+        .world()
+        .homeTasks(visit.user())
+        .anyMatch(
+            task ->
+                task.kind() == ListedTask.Kind.LATE_PAPERS
+                    && task.path().contains(meeting.meeting()));
+  }
+
   private String minute(CaseView.MeetingLink meeting) {
     MinutesView draft = visit.world().minutes(visit.user(), meeting).orElseThrow();
     if (draft.state() == MinutesView.State.CONFIRMED) {
@@ -143,6 +164,7 @@ record MeetingWork(Visit visit) {
         meeting()
             .filter(found -> !found.concluded())
             .orElseThrow(() -> new Attempts.Refusal("No meeting is booked."));
+    sendLatePapers(meeting);
     SimulatedClock clock = visit.world().clock();
     if (meeting.startsAt().day().isBefore(clock.today())) {
       execute(meeting, new ScheduleCommand.RescheduleMeeting(new AtInstant(clock.instant())));

@@ -1,8 +1,10 @@
 package org.candour.domain.journal;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
@@ -33,10 +35,11 @@ public sealed interface MeetingEvent extends JournalEvent {
    * @param numbers the numbers that can no longer change, by item; empty until the pack is sent
    */
   @Stored("agenda-ordered")
-  record AgendaOrdered(String meeting, List<String> items, Map<String, String> numbers) implements MeetingEvent {
+  record AgendaOrdered(String meeting, List<String> items, Map<String, String> numbers)
+      implements MeetingEvent {
     public AgendaOrdered {
       items = List.copyOf(items);
-      numbers = Map.copyOf(numbers);
+      numbers = Collections.unmodifiableMap(new TreeMap<>(numbers));
     }
   }
 

@@ -21,19 +21,23 @@ final class AgendaNumbering {
   /** The items in the order that applies until one is chosen: business, and then cases. */
   private final List<String> items;
 
+  /** The items of business in that order, including those that were removed. */
+  private final List<String> business;
+
   private final AgendaOrdered chosen;
   private final Map<String, String> inFirstPack;
 
-  AgendaNumbering(BusinessAgenda business, MeetingStatus meeting) {
+  AgendaNumbering(BusinessAgenda agenda, MeetingStatus meeting) {
     this.meeting = meeting;
+    business = agenda.at(meeting.meeting()).stream().map(BusinessItem::id).toList();
     items =
         Stream.concat(
-                business.at(meeting.meeting()).stream()
+                agenda.at(meeting.meeting()).stream()
                     .filter(item -> !item.hasOutcome(ItemOutcome.REMOVED))
                     .map(BusinessItem::id),
                 meeting.items().stream().map(ItemStanding::item))
             .toList();
-    List<AgendaOrdered> orders = business.orders(meeting.meeting());
+    List<AgendaOrdered> orders = agenda.orders(meeting.meeting());
     chosen =
         orders.isEmpty()
             ? new AgendaOrdered(meeting.meeting(), List.of(), Map.of())
@@ -65,18 +69,24 @@ final class AgendaNumbering {
   }
 
   /**
-   * Returns the chosen order, including items that have since left it. A newer item follows all
-   * those that would have come before it if no order had been chosen.
+   * Returns the chosen order, including items that have since left it. Newer business follows all
+   * the business that would have come before it if no order had been chosen. A newer case goes
+   * last.
    */
   private List<String> sequence() {
     List<String> sequence = new ArrayList<>(chosen.items());
     int last = -1;
-    for (String item : items) {
-      if (!sequence.contains(item)) {
+    for (String item : business) {
+      if (!sequence.contains(item) && items.contains(item)) {
         boolean cannotBeFirst = last < 0 && !inFirstPack.isEmpty();
         sequence.add(cannotBeFirst ? sequence.size() : last + 1, item);
       }
       last = Math.max(last, sequence.indexOf(item));
+    }
+    for (String item : items) {
+      if (!sequence.contains(item)) {
+        sequence.add(item);
+      }
     }
     return sequence;
   }
@@ -113,7 +123,10 @@ final class AgendaNumbering {
   }
 
   private boolean areJoint(String item, String other) {
-    return meeting.item(item).flatMap(first -> meeting.item(other).filter(first::isJointWith)).isPresent();
+    return meeting
+        .item(item)
+        .flatMap(first -> meeting.item(other).filter(first::isJointWith))
+        .isPresent();
   }
 
   /** Returns the first of 2a, 2b, … 2z, 2za that has not been used. */

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.candour.domain.journal.MeetingEvent.AgendaOrdered;
 
@@ -49,6 +50,11 @@ public record AgendaOrder(List<Position> positions, Map<String, String> fixed) {
         .findFirst();
   }
 
+  /** Whether an item was added after the first pack was sent. */
+  public boolean isLate(String item) {
+    return positions.stream().anyMatch(position -> position.item().equals(item) && position.late());
+  }
+
   /** Returns things in the order of their items, with any that are not on the agenda last. */
   public <T> List<T> sorted(List<T> things, Function<T, String> item) {
     List<String> ids = items();
@@ -75,7 +81,8 @@ public record AgendaOrder(List<Position> positions, Map<String, String> fixed) {
     }
     Collections.swap(blocks, from, to);
     return Optional.of(
-        new AgendaOrdered(meeting, blocks.stream().flatMap(List::stream).toList(), fixed));
+        new AgendaOrdered(
+            meeting, withRemoved(blocks.stream().flatMap(List::stream).toList()), fixed));
   }
 
   /** Returns the event that fixes every number, or empty if they are all fixed already. */
@@ -84,7 +91,25 @@ public record AgendaOrder(List<Position> positions, Map<String, String> fixed) {
     positions.forEach(position -> numbers.put(position.item(), position.number()));
     return numbers.equals(fixed)
         ? Optional.empty()
-        : Optional.of(new AgendaOrdered(meeting, items(), numbers));
+        : Optional.of(new AgendaOrdered(meeting, withRemoved(items()), numbers));
+  }
+
+  /** A removed item keeps its place, so that a late item after it keeps its number. */
+  private List<String> withRemoved(List<String> items) {
+    List<String> all = new ArrayList<>(items);
+    for (String removed : new TreeSet<>(fixed.keySet())) {
+      if (!all.contains(removed)) {
+        long before =
+            all.stream().takeWhile(item -> wholeNumber(item) < wholeNumber(removed)).count();
+        all.add((int) before, removed);
+      }
+    }
+    return all;
+  }
+
+  private int wholeNumber(String item) {
+    return AgendaNumbering.wholePart(
+        numberOf(item).or(() -> Optional.ofNullable(fixed.get(item))).orElseThrow());
   }
 
   private List<String> items() {

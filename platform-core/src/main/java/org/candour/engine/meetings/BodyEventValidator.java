@@ -1,7 +1,5 @@
 package org.candour.engine.meetings;
 
-import org.candour.domain.journal.MeetingEvent.MeetingModeChanged;
-import org.candour.domain.journal.MeetingEvent.AgendaOrdered;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,11 +16,13 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent.AgendaOrdered;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
 import org.candour.domain.journal.MeetingEvent.MeetingDetailsSet;
 import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
 import org.candour.domain.journal.MeetingEvent.MeetingInvitationAnswered;
+import org.candour.domain.journal.MeetingEvent.MeetingModeChanged;
 import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
 import org.candour.domain.journal.MinutesEvent.MinutesSent;
@@ -98,9 +98,14 @@ record BodyEventValidator(
       meeting(meetingLinked.meeting(), proposal.now())
           .ifPresent(m -> invitation(m).validateLink(meetingLinked));
     } else if (event instanceof MeetingModeChanged changed) {
-      meeting(changed.meeting(), proposal.now()).ifPresent(m -> invitation(m).validateModeChange());
+      meeting(changed.meeting(), proposal.now())
+          .ifPresent(m -> invitation(m).validateModeChange(changed));
     } else if (event instanceof AgendaOrdered ordered) {
-      meeting(ordered.meeting(), proposal.now()).ifPresent(m -> new AgendaOrderValidator(bodyFile, m, result).validate(ordered, isBusinessUnit()));
+      meeting(ordered.meeting(), proposal.now())
+          .ifPresent(
+              m ->
+                  new AgendaOrderValidator(bodyFile, m, result)
+                      .validate(ordered, isBusinessUnit()));
     } else if (event instanceof ItemListed listed) {
       meeting(listed.meeting()).ifPresent(m -> validateListing(listed, m));
     } else if (event instanceof MeetingFileAttached file) {

@@ -6,6 +6,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.MeetingEvent.MeetingDetailsSet;
 import org.candour.domain.journal.MeetingEvent.MeetingInvitationAnswered;
+import org.candour.domain.journal.MeetingEvent.MeetingModeChanged;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.Invitees.Invitee;
@@ -39,10 +40,9 @@ record MeetingInvitationValidator(
     }
   }
 
-  /** Minutes state the format, and what was sent does not change. */
-  void validateModeChange() {
-    if (!MinutesStatus.in(meeting.meeting(), bodyFile.journal()).sent().isEmpty()) {
-      result.addViolation(Reason.integrity("mode", "The format cannot be changed, because the minutes have been sent."));
+  void validateModeChange(MeetingModeChanged changed) {
+    if (changed.mode() == meeting.mode()) {
+      result.addViolation(Reason.integrity("mode", "The meeting already has that format."));
     }
   }
 

@@ -8,6 +8,7 @@ import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewProgress;
@@ -41,6 +42,39 @@ public final class PackTask {
         && journal
             .active(ProgressEvent.PackSent.class)
             .noneMatch(new ProgressEvent.PackSent(review.review(), step, meeting)::equals);
+  }
+
+  /** Whether a task is to send a meeting's papers, and agencies have yet to send their returns. */
+  public static boolean awaitsReturns(Task task, Assessment assessment) {
+    return assessment
+        .review(task.review())
+        .flatMap(
+            review -> papersFor(task, review).filter(decision -> awaitsReturns(review, decision)))
+        .isPresent();
+  }
+
+  private static boolean awaitsReturns(ReviewStatus review, String decision) {
+    return review.steps().stream()
+        .filter(status -> !status.isDone())
+        .anyMatch(
+            status ->
+                status.step() instanceof Step.Obligation duty
+                    && review.type().asksForReturn(duty)
+                    && !review.type().precedes(decision, duty.id()));
+  }
+
+  /** Returns the decision whose papers a task sends, if it sends any. */
+  private static Optional<String> papersFor(Task task, ReviewStatus review) {
+    if (task.kind() == Task.Kind.SEND_PACK) {
+      return Optional.of(decisionOf(task));
+    }
+    return review
+        .step(task.step())
+        .flatMap(
+            status ->
+                status.step() instanceof Step.Obligation duty
+                    ? duty.completedBy(MeetingTask.Kind.PAPERS)
+                    : Optional.empty());
   }
 
   private static boolean coversPapers(StepStatus status, String decision) {

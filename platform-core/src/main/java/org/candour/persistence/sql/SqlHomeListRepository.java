@@ -59,6 +59,7 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
           new Probe("case_action force index (case_action_state)", SqlActionRepository.OUTSTANDING);
       case IMPORTED_HISTORY -> new Probe("past_review force index (past_review_counted)", "true");
       case MINUTES -> new Probe("minutes_turn force index (minutes_turn_person)", "person = ?");
+      case SENT_PACKS -> new Probe("pack", "sent_at is not null");
       case RETURN_APPROVALS ->
           new Probe("return_word force index (primary)", "(writer = ? or manager = ?)");
       case LOST_PERIODS -> new Probe("lost_period", "completed_at is null");

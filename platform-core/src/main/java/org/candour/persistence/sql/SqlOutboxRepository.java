@@ -27,7 +27,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   public void put(PartnershipId partnership, List<OutboxRow> rows) {
     sql.insert(
         "outbox (partnership, id, person, kind, subject, about, occurrence, put_at, mail, tries,"
-            + " next_at, state, why, callback)",
+            + " next_at, state, why, callback, sender)",
         rows.stream().map(row -> columns(partnership, row)).toList(),
         " on duplicate key update id = id"); // a duplicate notification is ignored
   }
@@ -47,7 +47,8 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
         SqlTimestamps.forStorage(row.nextAt()),
         code(row.state()),
         row.failureCode(),
-        row.webhookId());
+        row.webhookId(),
+        row.sender().map(PersonId::value).orElse(""));
   }
 
   @Override
@@ -115,7 +116,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   private List<OutboxRow> lockUnclaimed(PartnershipId partnership, String mail, Instant now) {
     return sql
         .query(
-            "select * from outbox force index (outbox_state) where "
+            "select outbox.*, sender from outbox force index (outbox_state) where "
                 + WAITING
                 + "= ?"
                 + UNCLAIMED
@@ -130,7 +131,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   @Override
   public List<OutboxRow> of(PartnershipId partnership, String mail) {
     return sql.query(
-        "select * from outbox where " + WAITING + "= ? order by id for update",
+        "select outbox.*, sender from outbox where " + WAITING + "= ? order by id for update",
         SqlOutboxRepository::row,
         List.of(partnership, mail));
   }
@@ -154,7 +155,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
     }
     List<OutboxRow> waiting =
         sql.query(
-            "select * from outbox where "
+            "select outbox.*, sender from outbox where "
                 + WAITING
                 + "= '' and person = ? order by id for update skip locked",
             SqlOutboxRepository::row,
@@ -237,7 +238,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
 
   private List<OutboxRow> notSent(PartnershipId partnership, String channelCondition, int maximum) {
     return sql.query(
-        "select * from outbox where partnership = ? and state in ('waiting', 'failed')"
+        "select outbox.*, sender from outbox where partnership = ? and state in ('waiting', 'failed')"
             + " and why <> ''"
             + channelCondition
             + " order by put_at desc, id limit ?",
@@ -261,7 +262,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   public List<OutboxRow> about(
       PartnershipId partnership, String kind, String subject, String about) {
     return sql.query(
-        "select * from outbox where partnership = ? and subject = ? and kind = ? and about = ?"
+        "select outbox.*, sender from outbox where partnership = ? and subject = ? and kind = ? and about = ?"
             + EMAILS_ONLY
             + " order by id",
         SqlOutboxRepository::row,
@@ -271,7 +272,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   @Override
   public List<OutboxRow> sent(PartnershipId partnership, String subject) {
     return sql.query(
-        "select * from outbox where partnership = ? and subject = ? and state = ?"
+        "select outbox.*, sender from outbox where partnership = ? and subject = ? and state = ?"
             + EMAILS_ONLY
             + " order by id",
         SqlOutboxRepository::row,
@@ -281,7 +282,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   @Override
   public List<OutboxRow> ofKind(PartnershipId partnership, String kind, String without) {
     return sql.query(
-        "select * from outbox where partnership = ? and kind = ? and why <> ? order by id",
+        "select outbox.*, sender from outbox where partnership = ? and kind = ? and why <> ? order by id",
         SqlOutboxRepository::row,
         List.of(partnership, kind, without));
   }
@@ -303,7 +304,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   @Override
   public List<OutboxRow> since(PartnershipId partnership, Instant since) {
     return sql.query(
-        "select * from outbox where partnership = ? and put_at >= ?" + EMAILS_ONLY,
+        "select outbox.*, sender from outbox where partnership = ? and put_at >= ?" + EMAILS_ONLY,
         SqlOutboxRepository::row,
         List.of(partnership, SqlTimestamps.forComparison(since)));
   }
@@ -345,6 +346,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
         row.getString("why"),
         SqlTimestamps.read(row, "next_at").orElseThrow(),
         SqlTimestamps.read(row, "ended_at"),
-        row.getString("callback"));
+        row.getString("callback"),
+        Optional.of(row.getString("sender")).filter(id -> !id.isEmpty()).map(PersonId::new));
   }
 }

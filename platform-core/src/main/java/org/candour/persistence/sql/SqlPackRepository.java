@@ -11,6 +11,7 @@ import org.candour.application.meetings.packs.PackCopyRow.State;
 import org.candour.application.meetings.packs.PackFailure;
 import org.candour.application.meetings.packs.PackRepository;
 import org.candour.application.meetings.packs.PackRow;
+import org.candour.application.meetings.packs.PackTarget;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.SqlTimestamps;
@@ -40,6 +41,16 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
         "select k.*, k.sent_at from pack k where partnership = ? and subject = ? and about = ? order by number",
         SqlPackRepository::pack,
         List.of(partnership, subject, about));
+  }
+
+  @Override
+  public List<PackTarget.OfMeeting> sentForMeetingsFrom(PartnershipId partnership, Instant from) {
+    return sql.query(
+        "select m.body, m.meeting from meeting m where m.partnership = ? and m.starts_at >= ? and exists"
+            + " (select 1 from pack k where k.partnership = m.partnership and k.sent_at is not null"
+            + " and k.about = concat(m.body, '/', m.meeting)) order by m.starts_at, m.meeting",
+        row -> new PackTarget.OfMeeting(row.getString("body"), row.getString("meeting")),
+        List.of(partnership, SqlTimestamps.forComparison(from)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import org.candour.engine.tasks.PackTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.core.Response;
@@ -62,7 +63,7 @@ public class NextTask {
   private static Response redirectToFirst(CaseTaskList tasks, FlashMessage message) {
     CaseView view = tasks.view();
     return tasks.rows().stream()
-        .filter(row -> !isReminder(row))
+        .filter(row -> !isReminder(row) && !awaitsReturns(row, view))
         .findFirst()
         .filter(row -> !startsAtCase(row, view))
         .map(row -> PageResponses.redirectToTask(new TaskLinks(view).url(row), message))
@@ -73,6 +74,10 @@ public class NextTask {
   private static boolean startsAtCase(Row row, CaseView view) {
     return view.isLimited()
         && row.task().filter(task -> task.kind() == Task.Kind.RETURN).isPresent();
+  }
+
+  private static boolean awaitsReturns(Row row, CaseView view) {
+    return row.task().filter(task -> PackTask.awaitsReturns(task, view.assessment())).isPresent();
   }
 
   /** A private reminder has no page on which to do it. */

@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.PageEvents.stepDone;
 
 import java.net.URI;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.cases.CaseView;
 import org.candour.application.work.home.CaseTaskList;
+import org.candour.application.work.home.ListedTask;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.engine.tasks.PackTask;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.TaskOwner;
 import org.candour.web.CasePageFixture;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -58,6 +64,35 @@ class NextTaskTest {
             leaving(
                 Optional.of(new CaseTaskList(fixture.view(), List.of())), FlashMessage.RECORDED))
         .hasToString(CASE + "?done=recorded");
+  }
+
+  @Test
+  void the_pack_is_not_opened_while_returns_are_awaited() {
+    CaseTaskList awaiting = withReturnsRequested().orElseThrow();
+    Task task =
+        new Task(
+            "review-1",
+            "pack decision",
+            Task.Kind.SEND_PACK,
+            TaskOwner.BUSINESS_UNIT,
+            "Send the pack",
+            new Task.Timing(LocalDate.EPOCH, Optional.empty(), Optional.empty()),
+            Task.Rank.FIRST);
+    List<CaseTaskList.Row> pack =
+        List.of(
+            new CaseTaskList.Row(
+                new ListedTask(
+                    ListedTask.Kind.WORK,
+                    task.name(),
+                    "",
+                    "/packs",
+                    ListedTask.Timing.arrived(CasePageFixture.NOW)),
+                Optional.of(task)));
+
+    assertThat(leaving(Optional.of(new CaseTaskList(awaiting.view(), pack)), FlashMessage.BOOKED))
+        .hasToString(CASE + "?done=booked");
+    CaseView allIn = CasePageFixture.rapidReview().doneOutside("agency-summaries").view();
+    assertThat(PackTask.awaitsReturns(task, allIn.assessment())).isFalse();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.candour.web.meetings;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -56,6 +57,21 @@ class MeetingPageFactoryTest {
           .doesNotContain("Assumed")
           .doesNotContainPattern("[A-Z]{2}-[A-Z]-\\d\\d");
     }
+  }
+
+  @Test
+  void offer_to_move_an_item_until_the_meeting_is_under_way() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    MeetingView view = RecordCopy.with(scenes.meeting(scenes.advance().decidedByBodies().get(0)), "order", MeetingViewFixture.order(List.of("i0", "i1")));
+    Instant start = view.status().startsAt().start();
+
+    Document before = Jsoup.parse(MeetingPages.html(scenes, view, start.minusSeconds(1), FormData.empty()));
+
+    assertThat(before.select("li#agenda-i1[tabindex=-1] button[form=agenda-order]"))
+        .singleElement()
+        .satisfies(button -> assertThat(button.text()).startsWith("Move up: 2. "));
+    assertThat(before.select("form#agenda-order[action$=/order]")).hasSize(1);
+    assertThat(MeetingPages.html(scenes, view, start, FormData.empty())).doesNotContain("agenda-order");
   }
 
   @Test

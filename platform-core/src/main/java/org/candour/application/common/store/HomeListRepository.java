@@ -23,6 +23,7 @@ public interface HomeListRepository {
     MEETINGS_TO_PUBLISH,
     MEETING_RECORDS,
     MINUTES,
+    SENT_PACKS,
     OPEN_ACTIONS,
     IMPORTED_HISTORY,
     RETURN_APPROVALS,

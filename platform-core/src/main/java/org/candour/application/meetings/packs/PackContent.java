@@ -181,6 +181,7 @@ record PackContent(
     List<PackedPart> parts = new ArrayList<>();
     Optional<BusinessView> business = new BusinessViewBuilder(request).of(of.body(), of.meeting());
     agenda(view, business).ifPresent(parts::add);
+    parts.addAll(new LateItemParts(request, view, business).all());
     business.stream()
         .flatMap(found -> found.agenda().stream())
         .forEach(

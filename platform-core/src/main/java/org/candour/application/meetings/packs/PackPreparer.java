@@ -45,6 +45,12 @@ record PackPreparer(
     return unfinished(fixed).isPresent() ? List.of() : newParts(content, fixed);
   }
 
+  /** Returns the parts that no sent pack holds. That is not known until those have been built. */
+  List<PackedPart> unsent() {
+    List<PackRow> sent = packs.stream().filter(row -> row.sent().isPresent()).toList();
+    return unfinished(sent).isPresent() ? List.of() : newParts(content, sent);
+  }
+
   /** Returns the number that the pack with the pending parts has or will have. */
   int nextNumber() {
     return draft().map(PackRow::number).orElse(packs.size() + 1);

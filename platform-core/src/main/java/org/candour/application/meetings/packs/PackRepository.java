@@ -19,6 +19,11 @@ public interface PackRepository {
   List<PackRow> of(PartnershipId partnership, String subject, String about);
 
   /**
+   * Returns the meetings that start at or after an instant and have a sent pack, earliest first.
+   */
+  List<PackTarget.OfMeeting> sentForMeetingsFrom(PartnershipId partnership, Instant from);
+
+  /**
    * Gives an unsent pack its new creator and time, and discards its layout and files.
    *
    * @throws org.candour.application.common.store.WriteConflictException if it has been sent

@@ -24,14 +24,30 @@ import org.candour.engine.validation.Authority;
 /**
  * Enqueues emails in the same transaction as the entry they report (transactional outbox). Only ids
  * are stored; {@link MailItemRenderer} renders the text at send time.
+ *
+ * @param sender the user who is acting; empty in a background job
  */
 public record MailEnqueuer(
-    PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
+    PartnershipId partnership,
+    Store.Tx tx,
+    PartnershipData data,
+    Instant now,
+    Optional<PersonId> sender) {
   /** How long a person must have had no new notifications before their batch is sent. */
   static final Duration QUIET_PERIOD = Duration.ofMinutes(2);
 
+  /** Creates one for work that no user is doing. */
+  public MailEnqueuer(PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
+    this(partnership, tx, data, now, Optional.empty());
+  }
+
   public static MailEnqueuer of(RequestContext request) {
-    return new MailEnqueuer(request.partnership(), request.tx(), request.data(), request.now());
+    return new MailEnqueuer(
+        request.partnership(),
+        request.tx(),
+        request.data(),
+        request.now(),
+        Optional.of(request.person()));
   }
 
   public LocalDate today() {
@@ -124,7 +140,8 @@ public record MailEnqueuer(
   }
 
   OutboxRow row(PersonId person, MailKind kind, String subject, String about, String occurrence) {
-    return OutboxRow.of(Ids.next(now), person, kind.code(), subject, about, occurrence, now);
+    return OutboxRow.of(Ids.next(now), person, kind.code(), subject, about, occurrence, now)
+        .sentBy(sender);
   }
 
   Optional<PersonRow> person(PersonId person) {

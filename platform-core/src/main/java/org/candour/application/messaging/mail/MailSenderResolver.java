@@ -1,5 +1,6 @@
 package org.candour.application.messaging.mail;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -22,13 +23,19 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.people.InvitedPerson;
 
-/** Chooses the member of the business unit who signs an email. */
+/** Chooses who signs an email: a member of the business unit, or whoever arranged a meeting. */
 record MailSenderResolver(MailEnqueuer context, Framework framework) {
   /**
-   * Prefers the member who last worked on what the email is about, then one with a telephone
-   * number. The recipient, and a member with a conflict of interest in the case, never sign.
+   * Prefers the member who sent it, then the one who last worked on what it is about, then one with
+   * a telephone number. The recipient, and a member with a conflict of interest in the case, never
+   * sign.
    */
   MailSender resolve(List<OutboxRow> rows, Map<String, CaseRow> cases) {
+    OutboxRow first = rows.get(0);
+    if (MailKind.of(first.kind()) == MailKind.MEETING && first.sender().isPresent()) {
+      PersonId organiser = first.sender().get();
+      return organiser.equals(first.person()) ? businessUnit() : member(organiser);
+    }
     PartnershipData data = context.data();
     Set<PersonId> members = new HashSet<>(data.authorityAt(context.now()).businessUnitMembers());
     if (!MailComposer.isForNonUser(rows.get(0))) {
@@ -49,8 +56,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
             .forEach(entries::add);
       }
     }
-    return entries.stream()
-        .map(entry -> entry.metadata().by().person())
+    return Stream.concat(entries.stream().map(entry -> entry.metadata().by().person()), rows.stream().flatMap(row -> row.sender().stream()))
         .filter(members::contains)
         .reduce((earlier, later) -> later)
         .or(

@@ -17,6 +17,7 @@ import org.candour.domain.tenancy.PersonId;
  * @param failureCode the caller's code for the last failure; empty for none
  * @param endedAt when it was sent, failed permanently or was dropped
  * @param webhookId the webhook id; empty for an email
+ * @param sender the user whose action queued it; empty if the service queued it by itself
  */
 public record OutboxRow(
     String id,
@@ -32,7 +33,8 @@ public record OutboxRow(
     String failureCode,
     Instant nextAt,
     Optional<Instant> endedAt,
-    String webhookId) {
+    String webhookId,
+    Optional<PersonId> sender) {
 
   /** The delivery state. */
   public enum State {
@@ -67,7 +69,8 @@ public record OutboxRow(
         "",
         now,
         Optional.empty(),
-        "");
+        "",
+        Optional.empty());
   }
 
   /** Returns a copy that is sent as its own email, without batching. */
@@ -100,6 +103,26 @@ public record OutboxRow(
         failureCode,
         nextAt,
         endedAt,
-        webhookId);
+        webhookId,
+        sender);
+  }
+
+  OutboxRow sentBy(Optional<PersonId> user) {
+    return new OutboxRow(
+        id,
+        person,
+        kind,
+        subject,
+        about,
+        occurrence,
+        queuedAt,
+        mail,
+        attempts,
+        state,
+        failureCode,
+        nextAt,
+        endedAt,
+        webhookId,
+        user);
   }
 }

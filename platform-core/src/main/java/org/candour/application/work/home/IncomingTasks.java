@@ -20,6 +20,7 @@ import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.application.meetings.minutes.MinutesService;
+import org.candour.application.meetings.packs.LatePapers;
 import org.candour.application.reviews.publication.MeetingPublisher;
 import org.candour.application.work.home.ListedTask.Kind;
 import org.candour.application.work.home.ListedTask.Timing;
@@ -38,6 +39,7 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
             from(HomeList.MINUTES, this::minutes),
             from(HomeList.MEETINGS_TO_PUBLISH, this::publicMeetings),
             from(HomeList.MEETING_RECORDS, this::meetingRecords),
+            from(HomeList.SENT_PACKS, this::latePapers),
             learning())
         .flatMap(Function.identity());
   }
@@ -191,6 +193,19 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
                     minutes.bodyName() + ", " + minutes.startsAt().displayText(),
                     TaskPaths.of("meetings", minutes.body(), minutes.meeting(), "minutes"),
                     Timing.arrived(minutes.since())));
+  }
+
+  private Stream<ListedTask> latePapers() {
+    return new LatePapers(request)
+        .waiting().stream()
+            .map(
+                meeting ->
+                    new ListedTask(
+                        Kind.LATE_PAPERS,
+                        "Send the late papers",
+                        meeting.bodyName() + ", " + meeting.startsAt().displayText(),
+                        TaskPaths.of("meetings", meeting.body(), meeting.meeting(), "packs"),
+                        Timing.WAITING));
   }
 
   private Stream<ListedTask> publicMeetings() {

@@ -46,6 +46,7 @@ public record ListedTask(
     RETURNED_MINUTES("Change the returned minutes of %d meetings"),
     MEETING_TO_PUBLISH("Confirm and publish %d meetings"),
     MEETING_RECORD("Confirm %d records of meetings"),
+    LATE_PAPERS(""),
     RETURN_APPROVAL(""),
     LEARNING(""),
     POLICY(""),
