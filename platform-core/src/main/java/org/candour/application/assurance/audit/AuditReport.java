@@ -182,17 +182,12 @@ public record AuditReport(
             .filter(met -> isSent())
             .map(EventTime::day)
             .orElse(LondonTime.dayOf(view.caseView().assessment().about()));
-    ReportStyle.Cover cover =
-        new ReportStyle.Cover(
-            view.review().type().name() + ": what we found, and what should change",
-            List.of(),
-            Stream.concat(Stream.of(Sentence.day(day)), letterhead.contact().stream()).toList());
+    String subtitle =
+        "%s · %s\n%s: what we found, and what should change"
+            .formatted(template.name(), Sentence.day(day), view.review().type().name());
+    String header = letterhead.organisation() + ": " + Sentence.uncapitalise(template.name());
     String marking = view.audit().rules().hasSubjects() ? SectionedDocument.SENSITIVE : "OFFICIAL";
     return SectionedDocument.paper(title, passages, marking, template.name(), draft, letterhead)
-        .styled(
-            new ReportStyle(
-                template.name(),
-                letterhead.organisation() + ": " + Sentence.uncapitalise(template.name()),
-                Optional.of(cover)));
+        .styled(ReportStyle.fullWidth(subtitle, header));
   }
 }
