@@ -143,6 +143,13 @@ record ReportValidator(
         content.questions(section.get()).stream().map(question -> question.field().id()).toList();
     for (String key : saved.answers().keySet()) {
       result.addViolation(NarrativeCheck.optional(saved.answers(), key));
+      if (hasMoved(key, section.get(), content)) {
+        result.addNewestRequirement(
+            Reason.input(
+                "answers", "This section no longer asks one of the questions that you answered."),
+            "A section of the report was saved with an answer that it no longer asks for.");
+        continue;
+      }
       result.addViolation(
           ReportEvent.ReportSectionSaved.questionOf(key)
               .filter(question -> !asked.contains(question))
@@ -153,6 +160,17 @@ record ReportValidator(
                               "This section does not ask one of the questions that you answered.")
                           .withRemedy("Check its questions, and save it again.")));
     }
+  }
+
+  /** Whether an earlier version of the policy may have asked a question in this section. */
+  private static boolean hasMoved(
+      String key, ReportTemplate.Section section, ReportContent content) {
+    String id = ReportEvent.ReportSectionSaved.questionOf(key).orElse("");
+    return content.template().draftsFrom(id)
+        && content.questions(section).stream().noneMatch(asked -> asked.field().id().equals(id))
+        && content.answers().review().type().steps().stream()
+            .flatMap(step -> step.questions().stream())
+            .anyMatch(question -> !question.isAsked() && question.field().id().equals(id));
   }
 
   private void validateCheck(

@@ -134,6 +134,24 @@ class ReportQuestionsTest {
   }
 
   @Test
+  void is_taken_from_a_released_client_in_a_section_that_no_longer_asks_it(TestStore db) {
+    drafted(db);
+    CommandOptions released = CommandOptions.now().with(Strictness.RELEASE_1_2);
+
+    assertThat(at.execute("manager", inDetails(QUESTION))).isInstanceOf(Outcome.Refused.class);
+    assertThat(at.execute("manager", inDetails("reasons"), released))
+        .isInstanceOf(Outcome.Refused.class);
+    done(at.execute("manager", inDetails(QUESTION), released));
+
+    assertThat(paper()).contains("She fell twice.");
+  }
+
+  private static ReportCommand inDetails(String question) {
+    return new ReportCommand.SaveReportSection(
+        REVIEW, "details", Optional.empty(), 0, Map.of(question, "She fell twice."), false);
+  }
+
+  @Test
   void loses_restricted_and_erased_words_even_after_sign_off(TestStore db) {
     drafted(db);
     RestrictableReturn council =
