@@ -40,7 +40,7 @@ FROM ${BASE} AS service
 RUN mkdir -p /usr/share/man/man1 \
  && apt-get -q update \
  && apt-get -q -y install --no-install-recommends fontconfig libseccomp2 libsystemd0 tini \
-      libreoffice-writer libreoffice-calc libreoffice-impress fonts-liberation fonts-noto-core fonts-wqy-microhei \
+      libreoffice-writer libreoffice-calc libreoffice-impress fonts-crosextra-carlito fonts-liberation fonts-noto-core fonts-wqy-microhei \
  && apt-get clean && rm -rf /var/lib/apt/lists/* \
  && echo 'candour:x:10001:10001::/var/lib/candour:/usr/sbin/nologin' >>/etc/passwd \
  && echo 'candour:x:10001:' >>/etc/group \
