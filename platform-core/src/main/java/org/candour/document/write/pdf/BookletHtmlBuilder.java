@@ -105,7 +105,11 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
         .addressBlock()
         .forEach(text -> out.append("<p class=\"address\">").append(escape(text)).append("</p>"));
     out.append(paper.isLetter() ? "<h1 class=\"subject\">" : "<h1 class=\"paper\">");
-    return out + escape(paper.title()) + "</h1>" + warning(paper.passages(), "it");
+    out.append(escape(paper.title())).append("</h1>");
+    if (!paper.styleOrPlain().subtitle().isEmpty()) {
+      TextFlow.element(out, "p", "", paper.styleOrPlain().subtitle());
+    }
+    return out + warning(paper.passages(), "it");
   }
 
   private static void letterhead(StringBuilder out, Letterhead letterhead) {
