@@ -148,7 +148,7 @@ public record CaseChronology(
     return switch (findings.size()) {
       case 0 -> totals();
       case 1 -> findings.get(0);
-      default -> findings.size() + " subjects have a gap in their recorded sightings";
+      default -> findings.size() + " subjects have a gap in their listed sightings";
     };
   }
 

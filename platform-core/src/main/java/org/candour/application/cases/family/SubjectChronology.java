@@ -29,7 +29,8 @@ public record SubjectChronology(
   private static final int MAX_WEEKS = 26;
 
   /**
-   * The time before the incident in which no agency recorded seeing the subject.
+   * The time before the incident in which no listed event is a sighting of the subject. An agency
+   * may have had contacts that it did not list.
    *
    * @param unstated the number of events in it that do not say whether the subject was seen
    * @param doubtful whether one of those saw a subject without saying which
@@ -114,7 +115,7 @@ public record SubjectChronology(
         found ->
             (found.doubtful()
                     ? "It is not known whether " + name + " was seen"
-                    : "No agency recorded seeing " + name)
+                    : "The listed events include no sighting of " + name)
                 + " in the "
                 + found.length()
                 + (incident.isPresent() ? " before the incident" : " before they died"));

@@ -86,7 +86,8 @@ class SightingsTest {
 
     assertThat(send(siblings, "relative-9")).isInstanceOf(Outcome.Refused.class);
     assertThat(CaseChronology.of(done(send(siblings, Siblings.OSCAR))).headline())
-        .isEqualTo("No agency recorded seeing Evie in the 13 weeks before the incident");
+        .isEqualTo(
+            "The listed events include no sighting of Evie in the 13 weeks before the incident");
   }
 
   @Test

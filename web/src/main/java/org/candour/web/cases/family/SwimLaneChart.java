@@ -137,8 +137,7 @@ public record SwimLaneChart(
         percent(scale.x(gap.to())),
         top,
         height,
-        (gap.doubtful() ? "No confirmed sighting for " : "No recorded sighting for ")
-            + gap.length());
+        (gap.doubtful() ? "No confirmed sighting for " : "No listed sighting for ") + gap.length());
   }
 
   /** Returns the lane of the days on which a subject was seen, or may have been. */

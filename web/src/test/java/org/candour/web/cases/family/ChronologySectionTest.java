@@ -103,7 +103,8 @@ class ChronologySectionTest {
     ChronologySection section = section(EVENTS, "", "");
 
     assertThat(section.headline())
-        .isEqualTo("No agency recorded seeing Evie in the 11 weeks before the incident");
+        .isEqualTo(
+            "The listed events include no sighting of Evie in the 11 weeks before the incident");
     assertThat(section.notes())
         .containsExactly("1 event in that time does not say whether Evie was seen.");
     assertThat(section.chart().get(0).gap()).hasSize(1);
@@ -181,7 +182,8 @@ class ChronologySectionTest {
     SwimLaneChart chart = section.chart().get(0);
 
     assertThat(section.headline())
-        .isEqualTo("No agency recorded seeing Noah in the 10 weeks before the incident");
+        .isEqualTo(
+            "The listed events include no sighting of Noah in the 10 weeks before the incident");
     assertThat(section.rows())
         .extracting(ChronologySection.Row::seenText)
         .containsExactly("Mila and Noah", "Mila only");
