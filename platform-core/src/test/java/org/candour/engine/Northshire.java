@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.ChairByCase;
@@ -167,6 +168,15 @@ public final class Northshire {
   /** The first version, with a review step that notifies these recipients. */
   public static Framework notifying(String by, Owner... whom) {
     return first(PathwayFixtures.changing(by, step -> DutyBuilder.notifying(step, whom)));
+  }
+
+  /** The first version, in which the panel's decision also asks a question of yes or no. */
+  public static Framework consideringAPoint() {
+    List<PathwayQuestion> questions =
+        Stream.of(PathwayFixtures.CHECKED, PathwayFixtures.REASONS).map(RuleFixtures::may).toList();
+    return first(
+        PathwayFixtures.changing(
+            "what-next", plain -> RecordCopy.with((Step.Decision) plain, "questions", questions)));
   }
 
   /** The first version, in which the step "family" tells these recipients of the decision. */

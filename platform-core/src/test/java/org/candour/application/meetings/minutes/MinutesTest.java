@@ -166,6 +166,24 @@ class MinutesTest {
   }
 
   @Test
+  void list_the_points_considered_below_the_decision_and_its_reasons(TestStore db) {
+    Framework policy = Northshire.consideringAPoint();
+    DecidedCase decided =
+        DecidedCase.on(
+            db, policy, CommandOptions.now(), Ballot.AYE, Map.of("checked", new Value.YesNo(true)));
+
+    MinutesView draft =
+        db.casework(policy, decided.at()::now)
+            .minutes()
+            .view(db.user("manager"), "panel", decided.meeting(), Optional.empty())
+            .orElseThrow();
+
+    assertThat(words(draft))
+        .containsSubsequence(
+            "It was serious.", "Point considered", "Every agency was asked", "Yes");
+  }
+
+  @Test
   void name_who_disagreed_and_why(TestStore db) {
     DecidedCase decided =
         DecidedCase.on(
