@@ -115,7 +115,7 @@ record ConfirmedMinutes(InstallationFixture installation) {
                       .utf8()
                       .replaceFirst("(?m)^version: .*", "version: " + version)
                       .replaceFirst("(?m)^in force from: .*", "in force from: " + today)
-                      .replaceAll("(?<=[ {]means: )[^,}\\n]+", "something else "));
+                      .replaceAll("(?<=[ ,{] means: )[^,}\\n]+", "something else "));
           tx.partnerships()
               .publish(
                   MANAGER.partnership(),
