@@ -52,6 +52,8 @@ class CanaryCoverageTest {
           "hash",
           "instead",
           "item",
+          "items",
+          "numbers",
           "kinds",
           "mail",
           "meeting",
