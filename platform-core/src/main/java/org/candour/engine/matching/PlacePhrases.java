@@ -1,5 +1,6 @@
 package org.candour.engine.matching;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -22,12 +23,15 @@ public final class PlacePhrases {
       Pattern.compile(
           "\\b\\d{1,4}[a-z]?(?: \\p{Lu}[\\p{L}’'-]{1,30}){2,4}|\\b[A-Z]{1,2}\\d[A-Z\\d]? ?\\d[A-Z]{2}\\b");
 
+  private static final List<String> BUILDING_WORDS = List.of("house", "cottage", "farm", "lodge");
+
   /** The words that end the name of a street or building, each with its abbreviations. */
   private static final List<List<String>> STREET_WORDS =
       Arrays.stream(
               ("road rd,street st,avenue ave av,close cl,lane ln,drive dr,court ct,crescent cres,"
                       + "place pl,square sq,terrace terr,gardens gdns,grove gr,way,walk,row,rise,mews,"
-                      + "view,hill,green,parade,house,cottage,farm,lodge")
+                      + "view,hill,green,parade,"
+                      + String.join(",", BUILDING_WORDS))
                   .split(","))
           .map(forms -> List.of(forms.split(" ")))
           .toList();
@@ -91,15 +95,64 @@ public final class PlacePhrases {
   }
 
   /**
-   * Whether two addresses have the same street, and the same number or house name. A postcode is
-   * shared with neighbours, but addresses in different postcode districts never match.
+   * Whether two addresses have the same street and the same number or house name, or else the same
+   * house name and town. A postcode is shared with neighbours, but addresses in different postcode
+   * districts never match.
    */
   public static boolean isSameHouse(String address, String other) {
     Set<String> here = districts(address);
     Set<String> there = districts(other);
     return (here.isEmpty() || there.isEmpty() || !Collections.disjoint(here, there))
         && !(Collections.disjoint(numbered(address), numbered(other))
-            && Collections.disjoint(named(address), named(other)));
+            && Collections.disjoint(named(address), named(other))
+            && !isSameNameAndPlace(address, other));
+  }
+
+  /**
+   * One address may go on further than the other, as far as a county or postcode. If both have a
+   * number, that decides.
+   */
+  private static boolean isSameNameAndPlace(String address, String other) {
+    List<List<String>> first = fromName(address);
+    List<List<String>> second = fromName(other);
+    int lines = Math.min(first.size(), second.size());
+    return lines > 1
+        && (numbered(address).isEmpty() || numbered(other).isEmpty())
+        && first.subList(0, lines).equals(second.subList(0, lines));
+  }
+
+  /**
+   * Returns an address's lines from its house's name on, or none if it begins with a street. Its
+   * postcode stands for the place if there is no other.
+   */
+  private static List<List<String>> fromName(String address) {
+    String rest = POSTCODE.matcher(address).replaceAll("");
+    List<List<String>> lines = new ArrayList<>();
+    for (String line : rest.split("[,\\n]", -1)) {
+      List<String> name =
+          words(line).stream()
+              .dropWhile(word -> lines.isEmpty() && (UNITS.contains(word) || word.matches("\\d.*")))
+              .toList();
+      if (!name.isEmpty()) {
+        lines.add(name);
+      }
+    }
+    if (lines.isEmpty() || !isHouseName(lines.get(0), words(rest))) {
+      return List.of();
+    }
+    if (lines.size() == 1) {
+      POSTCODE
+          .matcher(address)
+          .results()
+          .forEach(code -> lines.add(List.of(String.join("", words(code.group())))));
+    }
+    return lines;
+  }
+
+  /** After a number, a name is a street's unless it ends as a building's does. */
+  private static boolean isHouseName(List<String> name, List<String> address) {
+    return BUILDING_WORDS.contains(name.get(name.size() - 1))
+        || (streets(name).isEmpty() && address.get(0).equals(name.get(0)));
   }
 
   /** A district is a postcode without its last three characters. */
