@@ -11,6 +11,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
@@ -26,6 +27,8 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.decisions.SittingReadiness;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -48,6 +51,9 @@ public final class Gaps {
       "Recorded before every voting member had made their declarations.";
   public static final String WITHOUT_CHAIR = "Recorded without a chair.";
   public static final String WITHOUT_CONTENT = "Recorded without any information or file.";
+
+  public static final String WITHOUT_HIDE_ADDRESS =
+      "Recorded without saying whether the address must be hidden.";
 
   public static final String WITHOUT_REPORT = "Recorded without a signed-off or attached report.";
 
@@ -144,6 +150,21 @@ public final class Gaps {
             .findFirst());
   }
 
+  /** Whether the question has been answered since, or the person has been removed. */
+  private static boolean isAddressSettled(KnownEntry known, Journal journal) {
+    return journal
+        .active()
+        .filter(later -> later.sequence() >= known.sequence())
+        .map(KnownEntry::event)
+        .filter(
+            later ->
+                WarnedAddresses.memberOf(later).equals(WarnedAddresses.memberOf(known.event())))
+        .anyMatch(
+            later ->
+                later instanceof FamilyEvent.RelativeRemoved
+                    || later.answers().containsKey(FamilyFields.HIDE_ADDRESS));
+  }
+
   /** Whether a correction, the contact log or the author's replies have filled the gap. */
   private static boolean isCompletedSince(
       Gap gap, KnownEntry known, Assessment assessment, Journal journal) {
@@ -160,6 +181,9 @@ public final class Gaps {
                           || (again instanceof ReportEvent.ReportSignedOff
                               && gap.description().equals(WITHOUT_TEXT_CHECK)))
                       && again.review().equals(report.review()));
+    }
+    if (gap.description().equals(WITHOUT_HIDE_ADDRESS)) {
+      return isAddressSettled(known, journal);
     }
     if (gap.description().equals(WITHOUT_CONTENT)) {
       return known.event() instanceof ProgressEvent.StepDone sent

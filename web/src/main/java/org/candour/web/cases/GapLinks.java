@@ -2,6 +2,7 @@ package org.candour.web.cases;
 
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.commission.Commission;
@@ -32,6 +33,9 @@ final class GapLinks {
       return Optional.of(base + "/actions");
     } else if (description.equals(Commission.UNNAMED)) {
       return Optional.of(base + "/report#reviewer");
+    } else if (description.equals(Gaps.WITHOUT_HIDE_ADDRESS)) {
+      return Optional.of(
+          base + (gap.entry().event() instanceof FamilyEvent ? "/family" : "/contacts"));
     } else if (description.equals(Gaps.WITHOUT_RELEASE)) {
       return Optional.of(base + "/publication");
     } else if (description.startsWith(Gaps.WITHOUT_CONTACTS)) {
