@@ -56,6 +56,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.family.CasePeople;
 import org.candour.engine.participants.MemberResponses;
+import org.candour.engine.protections.MaskedEdit;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
@@ -92,8 +93,11 @@ public record CaseCommandHandler(CommandContext context) {
   public UpdatedCase append(
       CaseRow row, PartnershipData.StoredJournal journal, List<JournalEvent> events) {
     MaskedEdits edits = new MaskedEdits(context.request(), row.id());
+    List<MaskedEdit.Restored> restored = events.stream().map(edits::restore).toList();
     Proposal proposal =
-        context.proposal(events.stream().map(edits::restore).toList()).notBefore(journal.entries());
+        context
+            .proposal(restored.stream().map(MaskedEdit.Restored::event).toList())
+            .notBefore(journal.entries());
     Ruling ruling = ruling(row, journal, proposal);
     if (ruling instanceof Ruling.Refused refused && !context.caller().inBusinessUnit()) {
       CaseFile caseFile = context.data().asCaseFile(row.id(), journal);
@@ -102,7 +106,11 @@ public record CaseCommandHandler(CommandContext context) {
           AccessEngine.visibility(caseFile, assessment, context.person())
               .refusal(events, refused.reasons()));
     }
-    return write(row, journal, CommandContext.requireAccepted(ruling));
+    return write(
+        row,
+        journal,
+        CommandContext.requireAccepted(ruling),
+        restored.stream().flatMap(edit -> edit.texts().stream()).toList());
   }
 
   /** Appends events that erase values, and returns the reloaded case. */
@@ -129,16 +137,20 @@ public record CaseCommandHandler(CommandContext context) {
       CaseRow row, PartnershipData.StoredJournal journal, List<JournalEvent> events) {
     Proposal proposal = context.proposal(events).notBefore(journal.entries());
     return ruling(row, journal, proposal) instanceof Ruling.Admitted admitted
-        ? Optional.of(write(row, journal, admitted.entries()))
+        ? Optional.of(write(row, journal, admitted.entries(), List.of()))
         : Optional.empty();
   }
 
   private UpdatedCase write(
-      CaseRow row, PartnershipData.StoredJournal journal, List<JournalEntry> accepted) {
+      CaseRow row,
+      PartnershipData.StoredJournal journal,
+      List<JournalEntry> accepted,
+      List<MaskedEdit.Text> edited) {
     List<JournalEntry> entries =
         withProtections(
             journal.entries(),
-            new DisclosureGate(context).pass(Optional.of(row), journal.entries(), accepted));
+            new DisclosureGate(context, edited)
+                .pass(Optional.of(row), journal.entries(), accepted));
     List<JournalEntry> all = journal.entries().plus(entries);
     Optional<DerivedCase> before = context.data().cases().alreadyDerived(row.id(), journal);
     JournalWriter writer = context.writer();

@@ -9,16 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.CorrectionEvent.Corrected;
-import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent.ReportSectionSaved;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.validation.Journal;
-import org.candour.engine.validation.KnownEntry;
 
 /**
  * An edit of text that was shown with words withheld. A marker that the editor leaves in keeps the
@@ -34,13 +30,23 @@ public record MaskedEdit(RestrictedWords fromEditor, RestrictedWords all) {
           .withRemedy(
               "Leave each marker and the words next to it as they were, or delete the marker.");
 
+  /**
+   * An edited text with its words back.
+   *
+   * @param typed the same with spaces in place of those words
+   */
+  public record Text(String whole, String typed) {}
+
+  /** An event with its words back, and its texts. */
+  public record Restored(JournalEvent event, List<Text> texts) {}
+
   public static boolean hasMarker(JournalEvent event) {
     return textsOf(event.answers()).stream()
         .anyMatch(text -> text.contains(RestrictedWords.MARKER));
   }
 
   /** Returns edited texts with the words behind their markers. Empty if those cannot be kept. */
-  public Optional<List<String>> restore(List<String> typed, List<String> stored) {
+  public Optional<List<Text>> restore(List<String> typed, List<String> stored) {
     List<RestrictedWords> both = List.of(fromEditor, all);
     return both.stream()
         .map(hidden -> new WithheldPassages(stored, hidden, typed))
@@ -49,46 +55,27 @@ public record MaskedEdit(RestrictedWords fromEditor, RestrictedWords all) {
   }
 
   /** The same for an event that replaces answers in a journal. */
-  public Optional<JournalEvent> restore(JournalEvent event, Journal journal) {
+  public Optional<Restored> restore(JournalEvent event, Journal journal) {
+    List<Text> edited = new ArrayList<>();
     Map<String, Value> answers = new HashMap<>(event.answers());
     for (String name : answers.keySet().stream().map(MaskedEdit::nameOf).distinct().toList()) {
       Map<String, Value> typed = named(name, event);
       Map<String, Value> stored =
-          journal
-              .active()
-              .filter(replacedBy(event))
+          ReplacedEntries.by(event, journal)
               .map(known -> named(name, known.event()))
               .filter(earlier -> !earlier.isEmpty())
               .reduce(new TreeMap<>(), (earlier, later) -> later);
-      Optional<List<String>> restored = restore(textsOf(typed), textsOf(stored));
+      Optional<List<Text>> restored = restore(textsOf(typed), textsOf(stored));
       if (restored.isEmpty()) {
         return Optional.empty();
       }
-      Iterator<String> texts = restored.get().iterator();
+      edited.addAll(restored.get());
+      Iterator<Text> texts = restored.get().iterator();
       typed.forEach(
-          (field, value) -> answers.put(field, AnswerText.rewrite(value, text -> texts.next())));
+          (field, value) ->
+              answers.put(field, AnswerText.rewrite(value, text -> texts.next().whole())));
     }
-    return Optional.of(event.withAnswers(answers));
-  }
-
-  private static Predicate<KnownEntry> replacedBy(JournalEvent event) {
-    if (event instanceof Corrected correction) {
-      return known -> known.sequence() == correction.sequence();
-    }
-    if (event instanceof ReportSectionSaved saved) {
-      return known ->
-          known.event() instanceof ReportSectionSaved earlier
-              && earlier.review().equals(saved.review())
-              && earlier.section().equals(saved.section());
-    }
-    if (event instanceof FamilyEvent.FamilyMemberChanged changed) {
-      return known ->
-          (known.event() instanceof FamilyEvent.FamilyMemberChanged earlier
-                  && earlier.member().equals(changed.member()))
-              || (known.event() instanceof FamilyEvent.RelativeAdded added
-                  && added.member().equals(changed.member()));
-    }
-    return known -> false;
+    return Optional.of(new Restored(event.withAnswers(answers), edited));
   }
 
   /** A section's recommendations are saved as one list, in which they can move. */

@@ -3,6 +3,7 @@ package org.candour.engine.protections;
 import static org.candour.engine.protections.RestrictedWords.MARKER;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -97,7 +98,7 @@ final class WithheldPassages {
    *
    * @param protections the sets of words that must each go on withholding what they did
    */
-  Optional<List<String>> restored(List<RestrictedWords> protections) {
+  Optional<List<MaskedEdit.Text>> restored(List<RestrictedWords> protections) {
     List<Passage> spare =
         new ArrayList<>(
             IntStream.range(0, passages.size())
@@ -108,7 +109,7 @@ final class WithheldPassages {
     if (unpaired > 0 && !spare.isEmpty() && unpaired != spare.size()) {
       return Optional.empty();
     }
-    List<String> restored = new ArrayList<>();
+    List<MaskedEdit.Text> restored = new ArrayList<>();
     int marker = 0;
     for (String edited : typed) {
       List<String> pieces = pieces(edited);
@@ -128,9 +129,16 @@ final class WithheldPassages {
       if (!protections.stream().allMatch(words -> stayWithheld(placed, text.toString(), words))) {
         return Optional.empty();
       }
-      restored.add(text.toString());
+      restored.add(new MaskedEdit.Text(text.toString(), blanked(placed, text.toString())));
     }
     return Optional.of(restored);
+  }
+
+  private static String blanked(Map<Integer, Passage> placed, String text) {
+    char[] characters = text.toCharArray();
+    placed.forEach(
+        (at, passage) -> Arrays.fill(characters, at, at + passage.end() - passage.start(), ' '));
+    return new String(characters);
   }
 
   private static boolean stayWithheld(

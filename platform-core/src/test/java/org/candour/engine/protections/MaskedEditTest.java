@@ -2,11 +2,35 @@ package org.candour.engine.protections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.candour.domain.body.Actor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.DelayEvent;
+import org.candour.domain.journal.DelayKind;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.validation.Journal;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("An edit of text that was shown with words withheld")
 class MaskedEditTest {
@@ -22,7 +46,7 @@ class MaskedEditTest {
   private static Optional<String> saved(String typed, String stored) {
     return new MaskedEdit(WORDS, WORDS)
         .restore(List.of(typed.replace("*", RestrictedWords.MARKER)), List.of(stored))
-        .map(texts -> texts.get(0));
+        .map(texts -> texts.get(0).whole());
   }
 
   private static Optional<String> saved(String typed) {
@@ -58,5 +82,57 @@ class MaskedEditTest {
     assertThat(saved("We met twice. *x. Nobody came.")).isEmpty();
     assertThat(saved("* is the nearest town.", "At 3 Quince Lane, and Oakby is the nearest town."))
         .isEmpty();
+  }
+
+  static Stream<Function<String, JournalEvent>> forms() {
+    Map<String, Value> none = Map.of();
+    LocalDate day = LocalDate.of(2026, 6, 1);
+    DelayKind cause = DelayKind.CRIMINAL_PROCEEDINGS;
+    return Stream.of(
+        id -> new ActionPlanEvent.ImpactCheckBooked(id, day, none),
+        id -> new ContactEvent.ContactDetailsRecorded(id, none),
+        id -> new DelayEvent.DelayReviewed(id, cause, day, day, none),
+        id -> new LearningEvent.FindingRecorded("review-1", id, none),
+        id -> new ScrutinyAuditEvent.WorksheetSaved(id, none),
+        id ->
+            new PublicationEvent.ReleasePrepared(
+                id, "publish", Optional.empty(), List.of(), List.of(), none),
+        id ->
+            new ProgressEvent.StepDone(
+                "review-1",
+                "returns",
+                Optional.of(id),
+                Optional.empty(),
+                none,
+                Optional.empty(),
+                Optional.empty()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("forms")
+  void takes_the_words_from_the_same_item_and_no_other(Function<String, JournalEvent> form) {
+    JournalEvent stored = saying(form.apply("first"), FEARS + ".");
+    Instant at = Instant.EPOCH;
+    var metadata = new EntryMetadata(new AtInstant(at), at, Actor.SERVICE, EntryBasis.ACT, 1, 1);
+    Journal journal =
+        Journal.of(
+            List.of(
+                new JournalEntry(
+                    JournalSubject.ofCase("case"), 1, metadata, stored, Verdict.plain())));
+    String marker = RestrictedWords.MARKER + ".";
+    Function<String, String> saved =
+        id ->
+            new MaskedEdit(WORDS, WORDS)
+                .restore(saying(form.apply(id), marker), journal)
+                .orElseThrow()
+                .event()
+                .textOf("text");
+
+    assertThat(saved.apply("first")).isEqualTo(FEARS + ".");
+    assertThat(saved.apply("second")).isEqualTo(marker);
+  }
+
+  private static JournalEvent saying(JournalEvent event, String text) {
+    return event.withAnswers(Map.of("text", new Value.Text(text)));
   }
 }

@@ -34,6 +34,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.access.EventTraits;
 import org.candour.engine.access.Reach;
+import org.candour.engine.protections.MaskedEdit;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
 
@@ -43,13 +44,19 @@ import org.candour.engine.validation.Proposal;
  *
  * <p>A new kind of entry is checked once it has a {@code Reach} in {@code EventTraits}. {@code
  * WaysOutTest} fails for a new class that writes to a journal or to the public page.
+ *
+ * @param edited the texts that have regained withheld words, of which only the rest is checked
  */
-public record DisclosureGate(CommandContext context) {
+public record DisclosureGate(CommandContext context, List<MaskedEdit.Text> edited) {
   /** The remedy of every refusal, by which a page knows to ask for a reason. */
   public static final String REMEDY =
       "Remove these words, or give a reason why they can be shared.";
 
   private static final int MAX_QUOTED = 20;
+
+  public DisclosureGate(CommandContext context) {
+    this(context, List.of());
+  }
 
   /**
    * Returns the entries to append: those given and, if they have matches, the caller's
@@ -109,6 +116,7 @@ public record DisclosureGate(CommandContext context) {
 
   private List<SharedPassage> passages(SharedTexts texts, JournalEntry entry) {
     List<SharedPassage> passages = new ArrayList<>(texts.in(entry));
+    passages.replaceAll(this::asTyped);
     if (entry.event().attachedFile().isPresent() && texts.includes(entry.event())) {
       String text =
           context
@@ -119,6 +127,17 @@ public record DisclosureGate(CommandContext context) {
           new SharedPassage(entry.sequence(), "file", 0, text, texts.scope(entry, "file")));
     }
     return passages;
+  }
+
+  private SharedPassage asTyped(SharedPassage passage) {
+    String typed =
+        edited.stream()
+            .filter(text -> text.whole().equals(passage.text()))
+            .map(MaskedEdit.Text::typed)
+            .findFirst()
+            .orElse(passage.text());
+    return new SharedPassage(
+        passage.sequence(), passage.field(), passage.row(), typed, passage.scope());
   }
 
   /** A detail that is added to a case may be in text that it has already shared. */

@@ -13,9 +13,9 @@ import org.candour.engine.protections.RestrictedWords;
 /** Applies {@link MaskedEdit} to what the caller saves about a case, or else rolls back. */
 public record MaskedEdits(RequestContext request, String caseId) {
   /** Returns the event with the words behind any markers. */
-  public JournalEvent restore(JournalEvent event) {
+  public MaskedEdit.Restored restore(JournalEvent event) {
     if (!MaskedEdit.hasMarker(event)) {
-      return event;
+      return new MaskedEdit.Restored(event, List.of());
     }
     LoadedCase loaded = request.load(caseId);
     return edit(loaded)
@@ -31,6 +31,7 @@ public record MaskedEdits(RequestContext request, String caseId) {
             .restore(List.of(text), List.of(stored.replace(RestrictedContent.LABEL, "")))
             .orElseThrow(RollbackException.refusal(MaskedEdit.REFUSAL))
             .get(0)
+            .whole()
         : text;
   }
 
