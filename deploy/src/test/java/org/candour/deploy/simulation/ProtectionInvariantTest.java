@@ -82,7 +82,7 @@ class ProtectionInvariantTest {
     assertThat(leaks(safeguard, before))
         .extracting(Sighting::where)
         .as("where there is something to hide")
-        .contains(Where.ORIGINAL, safeguard.secret == Secret.FILE ? Where.ORIGINAL : Where.RELATED);
+        .contains(Where.ORIGINAL, Where.RELATED);
 
     cases.set(safeguard);
 
@@ -202,15 +202,9 @@ class ProtectionInvariantTest {
         .contains(new Sighting(Reader.AGENCY, Where.ORIGINAL, "action list", Secret.ADDRESS));
   }
 
-  static List<Trial> copied() {
-    return Safeguard.trials().stream()
-        .filter(trial -> trial.safeguard() != Safeguard.RESTRICTED_FILE)
-        .toList();
-  }
-
   @ParameterizedTest
   @Tag("long")
-  @MethodSource("copied")
+  @MethodSource("org.candour.deploy.simulation.Safeguard#trials")
   void does_not_return_to_a_case_that_lifted_its_copy(Trial trial) {
     RelatedCases cases = new RelatedCases(setting, trial.ground()).spread();
     Set<Sighting> before = cases.read(trial.safeguard().outsiders(), Where.RELATED);
@@ -289,6 +283,7 @@ class ProtectionInvariantTest {
   private static void carryOn(RelatedCases cases) {
     for (Where where : List.of(Where.ORIGINAL, Where.RELATED)) {
       cases.repeatInNote(cases.reference(where));
+      cases.attachCopy(cases.reference(where));
       cases.execute(
           where,
           new FamilyCommand.ChangeFamilyMember(

@@ -140,7 +140,7 @@ final class RelatedCases {
   /** Repeats the secrets in the first case, and opens the related case and the referral. */
   RelatedCases spread() {
     repeatIn(original);
-    attach(manager, new AttachmentTarget.InCase(original), "copy.txt");
+    attachCopy(original);
     Map<String, Value> relative =
         switch (ground) {
           case SAME_PERSON -> mother;
@@ -157,6 +157,7 @@ final class RelatedCases {
     }
     ProtectedCase.sendReturn(world, related, visit());
     repeatIn(related);
+    attachCopy(related);
     references.put(Where.WAITING_REFERRAL, referInPublic());
     return this;
   }
@@ -319,6 +320,10 @@ final class RelatedCases {
   private AttachmentTarget inReturn() {
     return new AttachmentTarget.InCase(
         original, Optional.of(new ReviewStepKey(REVIEW, STEP)), Optional.of(POLICE));
+  }
+
+  void attachCopy(String reference) {
+    attach(manager, new AttachmentTarget.InCase(reference), "copy.txt");
   }
 
   private long attach(TenantUser user, AttachmentTarget target, String name) {

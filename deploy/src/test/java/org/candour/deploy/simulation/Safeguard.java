@@ -14,7 +14,7 @@ enum Safeguard {
   SAFETY_WARNING(Secret.ADDRESS, Ground.SAME_PERSON, Ground.SAME_HOUSE),
   HIDDEN_ADDRESS(Secret.ADDRESS, Ground.SAME_PERSON, Ground.SAME_HOUSE),
   RESTRICTED_ANSWER(Secret.ANSWER, Ground.SAME_PERSON, Ground.LINK),
-  RESTRICTED_FILE(Secret.FILE, Ground.SAME_PERSON),
+  RESTRICTED_FILE(Secret.FILE, Ground.SAME_PERSON, Ground.LINK),
   CONFLICT(Secret.CHILD, Ground.SAME_PERSON);
 
   /** One protection, and how the second case is related to the one in which it is set. */
@@ -46,10 +46,7 @@ enum Safeguard {
     this.furthest = furthest;
   }
 
-  /**
-   * Whether this protection lets the reader find its secret there. A restricted file is not
-   * followed into a related case, which therefore holds no copy.
-   */
+  /** Whether this protection lets the reader find its secret there. */
   boolean permits(Sighting sighting) {
     Reader reader = sighting.reader();
     boolean passedOn = PASSED_ON.matcher(sighting.place()).lookingAt();

@@ -59,6 +59,11 @@ public record ProtectionKey(Type type, String id) {
     return new ProtectionKey(Type.RESTRICTED_FILE, Long.toString(sequence));
   }
 
+  /** Identifies a file that another case restricts by the entry that attached it here. */
+  public static ProtectionKey copiedFile(long sequence) {
+    return new ProtectionKey(Type.RESTRICTED_FILE, "copy:" + sequence);
+  }
+
   /** Identifies another case's words by the entry that records where they are repeated. */
   public static ProtectionKey quotation(long sequence) {
     return new ProtectionKey(Type.QUOTATION, Long.toString(sequence));

@@ -160,6 +160,7 @@ public final class ProtectionFinder {
       keys.add(
           ProtectionHistory.of(journal).sameRow(ProtectionKey.quotation(known.sequence())).get(0));
     }
+    RestrictedFile.copiedBy(recorded).map(ProtectionKey::copiedFile).ifPresent(keys::add);
     for (ProtectionKey key : keys) {
       setBy.putIfAbsent(key, known.entry());
       lifting

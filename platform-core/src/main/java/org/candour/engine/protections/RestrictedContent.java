@@ -107,6 +107,9 @@ public final class RestrictedContent {
       byEntry.put(ELSEWHERE.place(), BY_ANOTHER_RECORD);
       recorded.files().forEach(printed -> byEntry.put(printed.place(), BY_ANOTHER_RECORD));
     }
+    for (long copy : RestrictedFile.copiedTo(journal)) {
+      byEntry.putIfAbsent(copy, RestrictedFile.restrictionOfCopy(copy, journal));
+    }
     return new RestrictedContent(byEntry, originals.source, Optional.of(sequence -> true));
   }
 
@@ -198,7 +201,7 @@ public final class RestrictedContent {
     return List.copyOf(copies);
   }
 
-  private static Stream<Value> hash(JournalEntry entry) {
+  static Stream<Value> hash(JournalEntry entry) {
     return Stream.ofNullable(entry.event().answers().get(AttachedFile.HASH))
         .map(Value::open)
         .filter(hash -> hash instanceof Value.Text && entry.event().attachedFile().isPresent());
@@ -227,8 +230,7 @@ public final class RestrictedContent {
   }
 
   /** The original of an uploaded return holds every answer, so restricting one restricts it too. */
-  private static Set<Long> filesOf(
-      ReturnEvent.ReturnRestricted restriction, List<JournalEntry> journal) {
+  static Set<Long> filesOf(ReturnEvent.ReturnRestricted restriction, List<JournalEntry> journal) {
     Set<Long> files = new HashSet<>(restriction.files());
     for (JournalEntry entry : journal) {
       if (!restriction.questions().isEmpty()
@@ -241,7 +243,7 @@ public final class RestrictedContent {
     return files;
   }
 
-  private static Set<Long> versionsOf(Set<Long> files, List<JournalEntry> journal) {
+  static Set<Long> versionsOf(Set<Long> files, List<JournalEntry> journal) {
     Map<Long, Long> firstVersion = new HashMap<>();
     for (JournalEntry entry : journal) {
       entry

@@ -15,7 +15,7 @@ import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 
-/** Copies marks, hidden addresses and restricted sentences between related cases. */
+/** Copies marks, hidden addresses and restricted sentences and files between related cases. */
 public record ProtectionCarrier(ReferralSource in) {
   /** The events that can hold an address or a warning. */
   private static final List<Class<?>> ABOUT_PEOPLE =
@@ -29,6 +29,7 @@ public record ProtectionCarrier(ReferralSource in) {
   /** Follows a change to a case, and returns whether that added entries to it. */
   public boolean follow(String caseId, Journal before, Journal after) {
     boolean added = new RestrictionCarrier(in).follow(caseId, before, after);
+    added |= new RestrictedFileCarrier(in).follow(caseId, before, after);
     if (after.subList(before.size(), after.size()).stream()
         .map(JournalEntry::event)
         .anyMatch(event -> ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event)))) {
@@ -53,5 +54,6 @@ public record ProtectionCarrier(ReferralSource in) {
       new UnsafeAddressCarrier(in).backfill(row.id(), journal);
     }
     new RestrictionCarrier(in).backfill(row.id(), journal);
+    new RestrictedFileCarrier(in).backfill(row.id(), journal);
   }
 }

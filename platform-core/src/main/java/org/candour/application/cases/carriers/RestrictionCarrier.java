@@ -84,20 +84,35 @@ record RestrictionCarrier(ReferralSource in) {
     if (originals.values().stream().allMatch(RestrictedWords::isEmpty)) {
       return;
     }
-    ConflictCarrier cases = new ConflictCarrier(in);
-    CaseRow row = cases.row(caseId);
-    for (CaseRow other :
-        Stream.concat(
-                CaseLinks.in(journal).keySet().stream()
-                    .flatMap(link -> in.data().caseOf(link).stream()),
-                cases.sharingPartOfName(cases.peopleIn(row)).stream())
-            .toList()) {
+    CaseRow row = new ConflictCarrier(in).row(caseId);
+    for (CaseRow other : candidates(row, journal)) {
       relation(other, row).ifPresent(ground -> carry(originals, isNew, ground, other.id()));
     }
   }
 
+  /** Returns the cases that may be related to one. */
+  List<CaseRow> candidates(CaseRow row, Journal journal) {
+    ConflictCarrier cases = new ConflictCarrier(in);
+    return Stream.concat(
+            CaseLinks.in(journal).keySet().stream()
+                .flatMap(link -> in.data().caseOf(link).stream()),
+            cases.sharingPartOfName(cases.peopleIn(row)).stream())
+        .toList();
+  }
+
+  /** Returns the other cases in which an agency has ever restricted something. */
+  List<CaseRow> restricting(String caseId) {
+    return in
+        .tx()
+        .repository(DisclosureRepository.class)
+        .marked(in.partnership(), CaseAccessProjection.RESTRICTED)
+        .stream()
+        .filter(source -> !source.id().equals(caseId))
+        .toList();
+  }
+
   /** A case detail that is only yes or no cannot say who a person is. */
-  private static boolean mayChangePeople(JournalEvent event) {
+  static boolean mayChangePeople(JournalEvent event) {
     return event instanceof ReviewEvent.FactsRecorded
         ? !event.answers().values().stream().allMatch(Value.YesNo.class::isInstance)
         : ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event));
@@ -108,14 +123,7 @@ record RestrictionCarrier(ReferralSource in) {
     if (!RestrictedWords.hasText(entries)) {
       return false;
     }
-    List<CaseRow> sources =
-        in
-            .tx()
-            .repository(DisclosureRepository.class)
-            .marked(in.partnership(), CaseAccessProjection.RESTRICTED)
-            .stream()
-            .filter(source -> !source.id().equals(caseId))
-            .toList();
+    List<CaseRow> sources = restricting(caseId);
     if (sources.isEmpty()) {
       return false;
     }
@@ -220,7 +228,7 @@ record RestrictionCarrier(ReferralSource in) {
   }
 
   /** Returns why a case takes copies from another, if it does. */
-  private Optional<Ground> relation(CaseRow row, CaseRow source) {
+  Optional<Ground> relation(CaseRow row, CaseRow source) {
     if (row.id().equals(source.id()) || in.data().cases().isMatter(row.kind())) {
       return Optional.empty();
     }

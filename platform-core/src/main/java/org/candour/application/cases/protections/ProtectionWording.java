@@ -8,6 +8,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
 import org.candour.domain.tenancy.PersonId;
@@ -31,7 +32,7 @@ record ProtectionWording(RequestContext request, CaseView view) {
       case ADDRESS, DO_NOT_CONTACT, SAFETY_WARNING -> person(key.id(), protection.setBy().event());
       case HOUSE -> house(key);
       case RESTRICTED_ANSWER -> question(key, (ReturnRestricted) protection.setBy().event());
-      case RESTRICTED_FILE -> file(key, (ReturnRestricted) protection.setBy().event());
+      case RESTRICTED_FILE -> file(key, protection.setBy().event());
       case QUOTATION -> "Words that another record protects";
       case CONFLICT -> request.data().nameOf(new PersonId(key.id()));
     };
@@ -103,12 +104,18 @@ record ProtectionWording(RequestContext request, CaseView view) {
             .orElse("an answer");
   }
 
-  private String file(ProtectionKey key, ReturnRestricted restriction) {
-    return agency(restriction)
-        + Journal.of(view.history())
-            .find(Long.parseLong(key.id()))
-            .map(known -> known.event().displayTextOf(AttachedFile.NAME))
-            .orElse("a file");
+  private String file(ProtectionKey key, JournalEvent setBy) {
+    return setBy instanceof ReturnRestricted restriction
+        ? agency(restriction) + fileName(Long.parseLong(key.id()))
+        : "another case: "
+            + fileName(((ProtectionEvent.ProtectionsRecorded) setBy).files().get(0).place());
+  }
+
+  private String fileName(long sequence) {
+    return Journal.of(view.history())
+        .find(sequence)
+        .map(known -> known.event().displayTextOf(AttachedFile.NAME))
+        .orElse("a file");
   }
 
   private String agency(ReturnRestricted restriction) {
