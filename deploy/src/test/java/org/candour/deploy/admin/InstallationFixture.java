@@ -1,5 +1,6 @@
 package org.candour.deploy.admin;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.fixture.Commands.NOW;
 import static org.candour.deploy.fixture.Commands.done;
 
@@ -18,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -40,6 +42,7 @@ import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Store;
+import org.candour.application.common.store.StoredFramework;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.meetings.RecurringDutyProjector;
@@ -56,6 +59,7 @@ import org.candour.deploy.settings.StartupException;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.CloseableStore;
 import org.candour.persistence.StandaloneStoreFactory;
@@ -303,4 +307,30 @@ public record InstallationFixture(DataDirectory home, TestDatabase database, Clo
         Optional.empty(),
         System.out);
   }
+
+  /** Publishes a version in which no answer has a meaning. */
+  public void publishWithoutMeanings(PartnershipId partnership, Instant now) {
+    LocalDate today = LondonTime.dayOf(now);
+    write(
+        tx -> {
+          StoredFramework last =
+              tx.partnerships().frameworks(partnership).stream()
+                  .max(StoredFramework.IN_ORDER)
+                  .orElseThrow();
+          int version = last.version() + 1;
+          assertThat(last.text().utf8()).contains("means: name of the subject");
+          ByteString text =
+              ByteString.utf8(
+                  last.text()
+                      .utf8()
+                      .replaceFirst("(?m)^version: .*", "version: " + version)
+                      .replaceFirst("(?m)^in force from: .*", "in force from: " + today)
+                      .replaceAll("(?<=[ ,{] means: )[^,}\\n]+", "something else "));
+          tx.partnerships()
+              .publish(
+                  partnership,
+                  new StoredFramework(version, today, text, text.sha256(), now));
+        });
+  }
+
 }

@@ -84,7 +84,7 @@ class KentReportTest {
   }
 
   @Test
-  void lists_parallel_proceedings_and_only_the_key_events() {
+  void lists_parallel_proceedings_and_every_event_of_a_short_chronology() {
     String reference =
         reports()
             .filter(
@@ -123,9 +123,7 @@ class KentReportTest {
 
     assertThat(fixture.casework.reports().paper(UNIT, reference, REVIEW).orElseThrow().toString())
         .contains(
-            "[Parallel proceedings, ",
-            "[5 January 2026, Youth justice services, Reported missing.]")
-        .doesNotContain("Letter sent.");
+            "Parallel proceedings", "Youth justice services, Reported missing.", "Letter sent.");
   }
 
   @Test
@@ -159,12 +157,11 @@ class KentReportTest {
   void has_a_box_for_each_question_which_starts_with_what_the_record_says() {
     SectionEditor.Open safety =
         ReportEditorPage.of(undecided(), "immediate-safety").editor().section();
-    assertThat(safety.writable()).as("a box for other text").isFalse();
+    assertThat(safety.text()).as("the box for other text").isEmpty();
     assertThat(safety.answers()).singleElement().matches(box -> box.text().startsWith("Referral"));
 
     ReportEditorPage decision = ReportEditorPage.of(report, "local-review");
-    assertThat(decision.editor().section().writable()).isFalse();
-    assertThat(decision.amendable()).as("the meeting’s reasons are still printed").isTrue();
+    assertThat(decision.editor().section().text()).as("the meeting’s reasons").contains("Reasons:");
   }
 
   @Test
@@ -248,7 +245,9 @@ class KentReportTest {
 
       assertThat(after.section("case-details").orElseThrow().printed().toString())
           .containsPattern(
-              "National Panel notified about [A-Z][^,]+, \\d.*notified about the death of [A-Z][^,]+, \\d");
+              "National Panel notified about [A-Z][^,]+, value=\\d.*notified about the death of [A-Z][^,]+, value=\\d");
+      assertThat(after.section("immediate-safety").orElseThrow().passages().toString())
+          .containsPattern("note=Referral, as at [^,]+, before the death");
       assertThat(after.section("immediate-safety").orElseThrow().text())
           .startsWith("Referral, before the death: ");
     }

@@ -51,7 +51,7 @@ record ConfirmedMinutes(InstallationFixture installation) {
 
     office(2).onPeople(MANAGER, new PersonCommand.NamePerson(CHAIR, "David Adler"));
     office(2).onPeople(MANAGER, new PersonCommand.NamePerson(VOTER, "Gareth Pike"));
-    changeMeanings();
+    installation.publishWithoutMeanings(MANAGER.partnership(), RELEASE.endOfDay().plus(Duration.ofHours(2)));
 
     assertThat(words(1, 2)).isEqualTo(confirmed);
     assertThat(String.join(" ", words(3)))
@@ -95,32 +95,6 @@ record ConfirmedMinutes(InstallationFixture installation) {
             meeting,
             new MinutesCommand.AnswerMinutes(sent, true, ""),
             NOW));
-  }
-
-  /** Publishes a version in which no answer has a meaning. */
-  private void changeMeanings() {
-    Instant now = RELEASE.endOfDay().plus(Duration.ofHours(2));
-    LocalDate today = LondonTime.dayOf(now);
-    installation.write(
-        tx -> {
-          StoredFramework last =
-              tx.partnerships().frameworks(MANAGER.partnership()).stream()
-                  .max(StoredFramework.IN_ORDER)
-                  .orElseThrow();
-          int version = last.version() + 1;
-          assertThat(last.text().utf8()).contains("means: name of the subject");
-          ByteString text =
-              ByteString.utf8(
-                  last.text()
-                      .utf8()
-                      .replaceFirst("(?m)^version: .*", "version: " + version)
-                      .replaceFirst("(?m)^in force from: .*", "in force from: " + today)
-                      .replaceAll("(?<=[ ,{] means: )[^,}\\n]+", "something else "));
-          tx.partnerships()
-              .publish(
-                  MANAGER.partnership(),
-                  new StoredFramework(version, today, text, text.sha256(), now));
-        });
   }
 
   private void eraseName(PersonId person, String name) {

@@ -15,9 +15,15 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.candour.application.reviews.reports.ReportView;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.database.TestDatabase;
 import org.candour.deploy.fixture.CaseworkFixture;
+import org.candour.deploy.fixture.SignedReport;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.reviews.reports.ReportEditorPage;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +45,11 @@ class ReleasedPapersTest {
       ReleasedPapers papers = new ReleasedPapers(installation.store());
 
       assertSameWordsAsReleased(papers.printAll());
+      assertDraftAnalysisHasABox(papers);
       assertErasureReaches(papers);
+      new SignedReport(
+              installation, DUDLEY_MANAGER, DUDLEY_CASE, RELEASE.endOfDay().plusSeconds(60))
+          .assertOnlyWithholdingChangesIt();
       new ConfirmedMinutes(installation).assertOnlyErasureChangesThem();
     }
   }
@@ -58,6 +68,18 @@ class ReleasedPapersTest {
           .isEqualToNormalizingWhitespace(Files.readString(PAPERS.resolve(paper.getKey())));
     }
     softly.assertAll();
+  }
+
+  /** On that release's policy, the section's only question is about good practice. */
+  private static void assertDraftAnalysisHasABox(ReleasedPapers papers) {
+    ReportView draft =
+        papers.casework().reports().view(MANAGER, MINUTED_CASE, "review-1").orElseThrow();
+    Page page = Page.of(draft.caseView().caller(), MenuSection.BUSINESS, "Report");
+
+    assertThat(
+            RenderedPages.render("reports/editor.vm", page, ReportEditorPage.of(draft, "analysis")))
+        .containsSubsequence(
+            "Explain why things happened", "name=\"text\"", "name=\"report-answer-good-practice\"");
   }
 
   private static void assertErasureReaches(ReleasedPapers papers) throws IOException {

@@ -78,6 +78,18 @@ public record FrameworkHistory(
     return all;
   }
 
+  /** Returns the history as it was when a version was the latest, even if that was withdrawn. */
+  public FrameworkHistory upTo(int latest) {
+    return new FrameworkHistory(
+        Stream.concat(
+                versions.stream().filter(version -> version.version() <= latest),
+                withdrawn.stream().filter(version -> version.version() == latest))
+            .toList(),
+        agencyWideUntil,
+        withdrawn.stream().filter(version -> version.version() != latest).toList(),
+        goLive);
+  }
+
   /** Returns the version in force on a day or, before the first, the one adopted at go-live. */
   public Optional<Framework> on(LocalDate day) {
     return latestBy(day)

@@ -75,10 +75,17 @@ public sealed interface ReportEvent extends JournalEvent {
    *
    * @param layout how it was drafted, so that an upgrade never changes what was signed; empty for
    *     the first layout
+   * @param meanings the latest version of the policy, whose meanings make its sentences; empty
+   *     before layout 5
    */
   @Stored("report-submitted")
-  record ReportSubmitted(String review, PersonId chair, Optional<Integer> layout)
+  record ReportSubmitted(
+      String review, PersonId chair, Optional<Integer> layout, Optional<Integer> meanings)
       implements ReportEvent {
+    /** Creates a submission in a layout that makes no sentences from meanings. */
+    public ReportSubmitted(String review, PersonId chair, Optional<Integer> layout) {
+      this(review, chair, layout, Optional.empty());
+    }
 
     /** Creates a submission in the first layout. */
     public ReportSubmitted(String review, PersonId chair) {
@@ -88,11 +95,21 @@ public sealed interface ReportEvent extends JournalEvent {
 
   /** The report was submitted, with a reason, to a signer in place of the usual one. */
   @Stored("report-redirected")
-  record ReportRedirected(String review, PersonId signer, int layout, Map<String, Value> answers)
+  record ReportRedirected(
+      String review,
+      PersonId signer,
+      int layout,
+      Map<String, Value> answers,
+      Optional<Integer> meanings)
       implements ReportEvent {
 
     /** The answer key for the reason. */
     public static final String REASON = "reason";
+
+    public ReportRedirected(
+        String review, PersonId signer, int layout, Map<String, Value> answers) {
+      this(review, signer, layout, answers, Optional.empty());
+    }
 
     public ReportRedirected {
       answers = Map.copyOf(answers);

@@ -57,6 +57,11 @@ public record CaseFile(
     return new CaseFile(subject, entries, frameworks, calendar, appointments);
   }
 
+  /** Returns a copy with other versions of the policy. */
+  public CaseFile withFrameworks(FrameworkHistory other) {
+    return new CaseFile(subject, journal, other, calendar, appointments);
+  }
+
   /** Returns a copy with a different calendar. */
   public CaseFile withCalendar(WorkingCalendar other) {
     return new CaseFile(subject, journal, frameworks, other, appointments);

@@ -40,6 +40,8 @@ public final class ReportTextChecks {
   /** Why a section has to be checked. */
   public enum Need {
     COPIED,
+    /** All that it copies is a statement about the present, in a box of its own. */
+    STATEMENT,
     FACTS_CHANGED,
     SOURCE_CHANGED
   }
@@ -61,7 +63,14 @@ public final class ReportTextChecks {
    *
    * @param copied the sources of each section's draft, by section id
    */
-  private record Snapshot(People people, Map<String, Set<Source>> copied, Set<Source> quotable) {
+  private record Snapshot(
+      People people,
+      Map<String, Set<Source>> copied,
+      Map<String, Set<Source>> statements,
+      Set<Source> quotable) {
+    Set<Source> statementsIn(String section) {
+      return statements.getOrDefault(section, Set.of());
+    }
 
     Set<Source> copiedInto(String section) {
       return copied.getOrDefault(section, Set.of());
@@ -100,14 +109,17 @@ public final class ReportTextChecks {
 
   private Optional<Need> need(ReportTemplate.Section section) {
     String id = section.id();
-    boolean emptied = status.savedText(id).filter(Value.Nil.class::isInstance).isPresent();
-    boolean copied = !emptied && !at(Long.MAX_VALUE).copiedInto(id).isEmpty();
+    boolean emptied =
+        status.savedText(id).filter(Value.Nil.class::isInstance).isPresent()
+            && !status.hasAgencyBoxes(id);
+    boolean inText = !emptied && !at(Long.MAX_VALUE).copiedInto(id).isEmpty();
+    boolean copied = inText || !at(Long.MAX_VALUE).statementsIn(id).isEmpty();
     if (!copied && !hasSavedWords(section)) {
       return Optional.empty();
     }
     Optional<Long> checked = lastChecked(id, copied);
     if (checked.isEmpty()) {
-      return copied ? Optional.of(Need.COPIED) : Optional.empty();
+      return copied ? Optional.of(inText ? Need.COPIED : Need.STATEMENT) : Optional.empty();
     }
     // A version that was submitted later may hold a change that has since been undone.
     return changeSince(checked.get(), section)
@@ -165,6 +177,7 @@ public final class ReportTextChecks {
     }
     boolean changed =
         !then.copiedInto(section.id()).equals(now.copiedInto(section.id()))
+            || !then.statementsIn(section.id()).equals(now.statementsIn(section.id()))
             || (hasSavedWords(section)
                 && Stream.concat(Stream.of(sequence), savesAfter(sequence, section.id()))
                     .anyMatch(written -> !now.quotable().containsAll(at(written).quotable())));
@@ -215,13 +228,12 @@ public final class ReportTextChecks {
             true);
     RestrictedContent restricted = RestrictedContent.in(journal);
     Map<String, Set<Source>> copied = new HashMap<>();
+    Map<String, Set<Source>> statements = new HashMap<>();
     for (ReportTemplate.Section section : template.sections()) {
-      copied.put(
-          section.id(),
-          answers.copiedInto(section, template).stream()
-              .map(Source::of)
-              .filter(source -> !restricted.covers(source.sequence(), source.question()))
-              .collect(Collectors.toSet()));
+      copied.put(section.id(), sources(answers.copiedInto(section, template), restricted));
+      if (status.hasSummaryPage()) {
+        statements.put(section.id(), sources(answers.statementsIn(section, template), restricted));
+      }
     }
     Set<Source> quotable =
         answers
@@ -229,7 +241,15 @@ public final class ReportTextChecks {
             .filter(answer -> answer.isNarrative() || answer.field().kind() == FieldKind.CHRONOLOGY)
             .map(Source::of)
             .collect(Collectors.toSet());
-    return new Snapshot(people(journal, assessment.facts(), framework), copied, quotable);
+    return new Snapshot(
+        people(journal, assessment.facts(), framework), copied, statements, quotable);
+  }
+
+  private static Set<Source> sources(List<ReviewAnswer> answers, RestrictedContent restricted) {
+    return answers.stream()
+        .map(Source::of)
+        .filter(source -> !restricted.covers(source.sequence(), source.question()))
+        .collect(Collectors.toSet());
   }
 
   private static People people(Journal journal, Facts facts, Framework framework) {

@@ -1,6 +1,7 @@
 package org.candour.engine.cases;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.ReportEvent;
@@ -14,6 +15,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.reports.PeriodReportStatus;
+import org.candour.engine.reports.ReportBoxIds;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
@@ -24,6 +26,9 @@ import org.candour.engine.validation.ValidationResult;
 /** Validates editing a review's report, sending it to the chair and the chair's response. */
 record ReportValidator(
     CaseContext context, CaseFile caseFile, Readership readership, ValidationResult result) {
+
+  private static final String SUMMARY =
+      ReportEvent.ReportSectionSaved.ANSWER + ReportBoxIds.SUMMARY;
 
   /** Applies the rules of the kind of report that the event is about. */
   static void validate(
@@ -139,8 +144,12 @@ record ReportValidator(
           Reason.input(
               "recommendations", "A report can have no more than " + most + " recommendations."));
     }
-    List<String> asked =
-        content.questions(section.get()).stream().map(question -> question.field().id()).toList();
+    if (!ReportBoxIds.fitsSummary(saved.textOf(SUMMARY))) {
+      result.addViolation(
+          Reason.input(
+              SUMMARY,
+              "The summary must be " + ReportBoxIds.MOST_SUMMARY_WORDS + " words or fewer."));
+    }
     for (String key : saved.answers().keySet()) {
       result.addViolation(NarrativeCheck.optional(saved.answers(), key));
       if (hasMoved(key, section.get(), content)) {
@@ -152,7 +161,7 @@ record ReportValidator(
       }
       result.addViolation(
           ReportEvent.ReportSectionSaved.questionOf(key)
-              .filter(question -> !asked.contains(question))
+              .filter(question -> !content.takes(section.get(), question))
               .map(
                   question ->
                       Reason.input(
@@ -206,10 +215,13 @@ record ReportValidator(
   }
 
   private void requireChecked(ReviewStatus review, ReportTemplate template) {
-    for (String id : new ReportTextChecks(caseFile, review).outstanding().keySet()) {
+    Map<String, ReportTextChecks.Need> needs = new ReportTextChecks(caseFile, review).outstanding();
+    for (String id : needs.keySet()) {
       String name = template.section(id).orElseThrow().name();
       result.addRequirement(
-          Strictness.RELEASE_1_1,
+          needs.get(id) == ReportTextChecks.Need.STATEMENT
+              ? Strictness.FULL
+              : Strictness.RELEASE_1_1,
           Reason.input(id, "Check that the section “" + name + "” is still true."),
           Gaps.WITHOUT_TEXT_CHECK);
     }

@@ -80,6 +80,22 @@ public record ReportContent(
         .equals(Optional.of(section));
   }
 
+  /** Whether a section has a question or a box with this id. */
+  public boolean takes(ReportTemplate.Section section, String id) {
+    Stream<String> agencies =
+        answers.returns(template).stream()
+            .filter(asked -> section.shows().contains(ReportTemplate.Listing.AGENCIES))
+            .map(asked -> ReportBoxIds.ofAgency(asked.agency()));
+    return id.equals(ReportBoxIds.SUMMARY)
+        || (id.equals(ReportBoxIds.EVENTS) && template.listsKeyEvents(section))
+        || Stream.of(
+                questions(section).stream().map(question -> question.field().id()),
+                answers.statementsIn(section, template).stream().map(ReportBoxIds::ofStatement),
+                agencies)
+            .flatMap(ids -> ids)
+            .anyMatch(id::equals);
+  }
+
   /** Returns the answer that was saved in the report. */
   public Optional<Value> answer(PathwayQuestion question) {
     return Optional.ofNullable(status.answers().get(question.field().id()))

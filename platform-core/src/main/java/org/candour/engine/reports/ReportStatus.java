@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -33,6 +34,9 @@ public record ReportStatus(
     Optional<PersonId> submittedBy,
     boolean signOffLapsed,
     Optional<JournalEntry> redirection) {
+
+  /** The first layout that has a summary page. */
+  public static final int FIRST_WITH_SUMMARY = 5;
 
   public ReportStatus {
     edits = Map.copyOf(edits);
@@ -142,6 +146,28 @@ public record ReportStatus(
    */
   public Optional<JournalEntry> fixedVersion() {
     return submission.filter(entry -> state() != State.CHANGES_REQUESTED);
+  }
+
+  /** Returns the number of the layout that a submission stores. */
+  public static int layoutOf(JournalEvent submission) {
+    return submission instanceof ReportEvent.ReportRedirected redirected
+        ? redirected.layout()
+        : ((ReportEvent.ReportSubmitted) submission).layout().orElse(1);
+  }
+
+  /**
+   * Whether it opens with its decision and summary, and gives sources in the margin. A version that
+   * was fixed in an earlier layout does not.
+   */
+  public boolean hasSummaryPage() {
+    return fixedVersion().stream().allMatch(entry -> layoutOf(entry.event()) >= FIRST_WITH_SUMMARY);
+  }
+
+  /** Whether a section was last saved with each agency's involvement apart from its text. */
+  public boolean hasAgencyBoxes(String section) {
+    return Stream.ofNullable(edits.get(section))
+        .flatMap(entry -> ReportBoxIds.savedBy(entry.event()))
+        .anyMatch(ReportBoxIds::isAgency);
   }
 
   /** Returns the chair who has to sign the report off now. */

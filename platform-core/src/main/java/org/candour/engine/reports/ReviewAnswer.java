@@ -1,6 +1,7 @@
 package org.candour.engine.reports;
 
 import java.util.stream.Collectors;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -35,6 +36,11 @@ public record ReviewAnswer(Field field, Value value, Origin origin, String sourc
 
   public boolean isNarrative() {
     return field.kind() == FieldKind.NARRATIVE || field.kind() == FieldKind.GROUP;
+  }
+
+  /** Whether it says how things stood when it was given, and so goes out of date. */
+  public boolean isAboutPresent() {
+    return field.meaning() == Meaning.PRESENT_SAFETY || field.meaning() == Meaning.PROCEEDINGS;
   }
 
   public boolean fromAgency() {

@@ -19,6 +19,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.referrals.CaseReferral;
@@ -231,6 +232,38 @@ public record ReviewAnswers(
         .stream()
         .flatMap(field -> to(field.id(), template))
         .filter(ReviewAnswer::fromAgency)
+        .toList();
+  }
+
+  /** Returns the answers about parallel proceedings that no section is drafted from. */
+  public List<ReviewAnswer> proceedings(ReportTemplate template) {
+    return Stream.concat(framework.facts().values().stream(), review.type().questions())
+        .filter(
+            field -> field.meaning() == Meaning.PROCEEDINGS && field.kind().is(Meaning.Shape.TEXT))
+        .map(Field::id)
+        .distinct()
+        .filter(id -> !template.draftsFrom(id))
+        .flatMap(id -> to(id, template))
+        .toList();
+  }
+
+  /** Returns the typed statements about the present that a section prints apart from its text. */
+  public List<ReviewAnswer> statementsIn(ReportTemplate.Section section, ReportTemplate template) {
+    Stream<ReviewAnswer> lines =
+        in(section, template).stream()
+            .filter(answer -> answer.isAboutPresent() && answer.field().kind() == FieldKind.TEXT);
+    return section.shows().contains(ReportTemplate.Listing.CASE_DETAILS)
+        ? Stream.concat(proceedings(template).stream(), lines).toList()
+        : lines.toList();
+  }
+
+  /** Returns the returns that were asked for in the steps that a report draws on. */
+  public List<AgencyReturn> returns(ReportTemplate template) {
+    ReviewType type = review.type();
+    return review.steps().stream()
+        .filter(step -> type.asksForReturn(step.step()) && template.drawsOn(type, step.step().id()))
+        .flatMap(step -> AgencyReturn.of(review, step).stream())
+        .filter(asked -> asked.status() != AgencyReturn.Status.NOT_REQUESTED)
         .toList();
   }
 

@@ -30,6 +30,7 @@ import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.reports.ReportBoxIds;
 
 /** Looks up the framework's display names for the ids in entries. */
 public final class FrameworkNames {
@@ -59,6 +60,11 @@ public final class FrameworkNames {
     if (id.startsWith(ScrutinyAuditEvent.RECOMMENDATION)
         || id.startsWith(ReportEvent.ReportSectionSaved.RECOMMENDATION)) {
       return "Recommendation " + id.substring(id.lastIndexOf('-') + 1);
+    }
+    Optional<String> box =
+        ReportEvent.ReportSectionSaved.questionOf(id).filter(ReportBoxIds::isBox);
+    if (box.isPresent()) {
+      return ReportBoxIds.label(box.get());
     }
     if (id.startsWith(ReportEvent.ReportFiguresFrozen.QUOTATION)) {
       return "Text quoted in a table";

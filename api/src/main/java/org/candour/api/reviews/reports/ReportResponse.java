@@ -1,6 +1,7 @@
 package org.candour.api.reviews.reports;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -93,16 +94,16 @@ public record ReportResponse(
     static SectionResponse of(ReportSection section, ReportView report, Strictness strictness) {
       // Questions, unchecked text and unprintable characters hold a client back only from
       // 2026-12-31.
-      List<SectionGap> excused =
-          strictness.includes(Strictness.RELEASE_1_1)
-              ? List.of()
-              : Stream.concat(
-                      section.questions().stream()
-                          .flatMap(question -> question.gap(section.recommendations()).stream()),
-                      Stream.concat(
-                          report.unchecked().gap(section.id()).stream(),
-                          section.printGaps().stream()))
-                  .toList();
+      List<SectionGap> excused = new ArrayList<>();
+      if (!strictness.includes(Strictness.RELEASE_1_1)) {
+        section
+            .questions()
+            .forEach(question -> question.gap(section.recommendations()).ifPresent(excused::add));
+        excused.addAll(section.printGaps());
+      }
+      if (!report.unchecked().binds(section.id(), strictness)) {
+        report.unchecked().gap(section.id()).ifPresent(excused::add);
+      }
       return new SectionResponse(
           section.id(),
           section.template().name(),

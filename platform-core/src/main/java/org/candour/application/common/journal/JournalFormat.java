@@ -147,6 +147,7 @@ public final class JournalFormat {
             .addMixIn(ScrutinyEvent.ScrutinyNoted.class, ScrutinyNoteMixin.class)
             .addMixIn(ScrutinyCommand.NoteScrutiny.class, ScrutinyNoteMixin.class)
             .addMixIn(ReportEvent.ReportSubmitted.class, ReportSubmittedMixin.class)
+            .addMixIn(ReportEvent.ReportRedirected.class, ReportRedirectedMixin.class)
             .addMixIn(ReportCommand.SaveReportSection.class, SaveSectionMixin.class)
             .addMixIn(PeriodReportCommand.WriteSection.class, TextFormatMixin.class)
             .addMixIn(ScrutinyAuditCommand.SaveScrutinyReport.class, TextFormatMixin.class)
@@ -262,6 +263,15 @@ public final class JournalFormat {
   interface ReportSubmittedMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Integer> layout();
+
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<Integer> meanings();
+  }
+
+  /** Omits missing meanings, to match entries written before the field existed. */
+  interface ReportRedirectedMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<Integer> meanings();
   }
 
   /** Omits the plain format, to match requests serialised before there was another. */

@@ -1,6 +1,5 @@
 package org.candour.application.common.journal;
 
-import org.candour.domain.journal.MeetingEvent;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,6 +17,7 @@ import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
@@ -27,6 +27,8 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.protections.PersonWarnings;
 import org.candour.engine.protections.WarnedAddresses;
+import org.candour.engine.reports.ReportBoxIds;
+import org.candour.engine.reports.ReportStatus;
 
 /**
  * Refuses entries and policies that an earlier release cannot read, or would miscount, while one of
@@ -42,7 +44,11 @@ public final class RollingUpgrade {
 
   /** The kinds of entry that no release has yet. */
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
-      Set.of(MeetingEvent.AgendaOrdered.class, MeetingEvent.MeetingModeChanged.class, ProtectionEvent.ProtectionCarried.class, ProtectionEvent.ProtectionReviewed.class);
+      Set.of(
+          MeetingEvent.AgendaOrdered.class,
+          MeetingEvent.MeetingModeChanged.class,
+          ProtectionEvent.ProtectionCarried.class,
+          ProtectionEvent.ProtectionReviewed.class);
 
   private static final Set<Class<? extends JournalEvent>> RELEASE_1_2_EVENTS =
       Set.of(ReviewEvent.ReviewEndedEarly.class);
@@ -73,6 +79,7 @@ public final class RollingUpgrade {
     JournalEvent event = entry.event();
     if (refuses(event.getClass(), tx)
         || (asksAboutAddress(event) && isOlderServing(OldestReader.UNRELEASED, tx))
+        || (needsSummaryPage(event) && isOlderServing(OldestReader.UNRELEASED, tx))
         || (answersInReport(event) && isOlderServing(OldestReader.RELEASE_1_1, tx))) {
       throw RollbackException.refused(UPGRADING);
     }
@@ -185,6 +192,13 @@ public final class RollingUpgrade {
         Math.min(
             ManagementFactory.getRuntimeMXBean().getUptime(), LONGEST_PROBE_INTERVAL.toMillis());
     return tx.repository(LeaseRepository.class).wasHeldWithin(lease, Duration.ofMillis(millis));
+  }
+
+  /** Release 1.2.0 would print the report in other words, and without the text of these boxes. */
+  private static boolean needsSummaryPage(JournalEvent event) {
+    return ReportStatus.signerOf(event).isPresent()
+        ? ReportStatus.layoutOf(event) >= ReportStatus.FIRST_WITH_SUMMARY
+        : ReportBoxIds.savedBy(event).findAny().isPresent();
   }
 
   /** Release 1.0.0 would print the report without these answers. */

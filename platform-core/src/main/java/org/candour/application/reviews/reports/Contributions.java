@@ -25,6 +25,11 @@ import org.candour.engine.assessment.StepStatus;
  * @param absent why each of the other agencies did not, by agency name
  */
 public record Contributions(Map<String, List<String>> contributed, Map<String, String> absent) {
+  private static final String REFERRED_ALONE = "Made the referral";
+  private static final String REFERRED = "Made a referral";
+  private static final String CHAIRED = "Chaired the meeting";
+  private static final String ATTENDED = "Attended the meeting";
+  private static final String AGREED = "Agreed the decision";
   private static final String NOT_RECEIVED = "Not received";
 
   /** How reports in the {@link ReportLayout#QUESTIONS} layout, and their decisions, say it. */
@@ -58,7 +63,7 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
           }
         };
     List<String> referrers = record.referrers();
-    String referred = referrers.size() == 1 ? "Made the referral" : "Made a referral";
+    String referred = referrers.size() == 1 ? REFERRED_ALONE : REFERRED;
     referrers.forEach(name -> contributed.put(name, new ArrayList<>(List.of(referred))));
     List<StepStatus> steps = record.review().steps().stream().filter(included).toList();
     for (StepStatus step : steps) {
@@ -78,11 +83,7 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
             .toList()) {
       for (Attendee attendee : meeting.present()) {
         boolean chaired = meeting.chair().equals(Optional.of(attendee.person()));
-        attendee
-            .agency()
-            .ifPresent(
-                agency ->
-                    add.accept(agency, chaired ? "Chaired the meeting" : "Attended the meeting"));
+        attendee.agency().ifPresent(agency -> add.accept(agency, chaired ? CHAIRED : ATTENDED));
       }
     }
     steps.stream()
@@ -93,12 +94,12 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
                     ? made.agreedBy().stream()
                     : Stream.empty())
         .flatMap(member -> member.agency().stream())
-        .forEach(agency -> add.accept(agency, "Agreed the decision"));
+        .forEach(agency -> add.accept(agency, AGREED));
     // An agency that attended but sent nothing is listed once, with both facts.
     contributed.forEach(
         (agency, ways) -> {
-          if (ways.contains("Chaired the meeting")) {
-            ways.remove("Attended the meeting");
+          if (ways.contains(CHAIRED)) {
+            ways.remove(ATTENDED);
           }
           Optional.ofNullable(absent.remove(agency))
               .map(Contributions::asSentence)
@@ -115,6 +116,24 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
         .filter(option -> option.label().equals(answer.get()) && duty.needsNoDetails(option.id()))
         .map(option -> "Nil return: " + Sentence.uncapitalise(option.label()))
         .findFirst();
+  }
+
+  /**
+   * Returns how each agency took part, other than by its return.
+   *
+   * @param deciders the agencies whose part in the decision is shown elsewhere
+   */
+  Map<String, List<String>> besidesReturns(List<String> deciders) {
+    Map<String, List<String>> others = new TreeMap<>();
+    contributed.forEach(
+        (agency, ways) -> {
+          List<String> shown =
+              deciders.contains(agency)
+                  ? List.of(REFERRED_ALONE, REFERRED)
+                  : List.of(REFERRED_ALONE, REFERRED, CHAIRED, ATTENDED, AGREED);
+          others.put(agency, ways.stream().filter(shown::contains).toList());
+        });
+    return others;
   }
 
   /** Returns a reason as it reads outside the table of returns. */

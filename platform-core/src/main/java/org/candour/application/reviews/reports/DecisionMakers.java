@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
@@ -18,7 +19,9 @@ import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.KnownEntry;
 
 /** Drafts what a report says of who decided, who disagreed and who settled a disagreement. */
@@ -81,6 +84,39 @@ record DecisionMakers(ReviewRecord record, ReportLayout layout) {
     }
     return new Passage.Table(
         "Who decided", List.of("Name", "Role", "Agency"), List.copyOf(rows.values()));
+  }
+
+  /** Names the agencies of those who decided. */
+  List<String> agencies(List<StepStatus> decided) {
+    return table(decided).rows().stream().map(row -> row.get(2)).toList();
+  }
+
+  /** Returns a row for each decision, with a line for each person who took it. */
+  List<Passage.Labelled.Row> rows(List<StepStatus> decided) {
+    List<Passage.Labelled.Row> rows = new ArrayList<>();
+    for (StepStatus step : decided) {
+      List<Passage> people =
+          table(List.of(step)).rows().stream().map(DecisionMakers::line).toList();
+      String label =
+          record
+              .answers()
+              .completion(step)
+              .flatMap(entry -> entry.event().basedOnSitting())
+              .map(meeting -> FrameworkNames.body(record.view().framework(), meeting.body()))
+              .orElse(step.step().name());
+      String day = step.knownDate().map(when -> LondonTime.formatShort(when.day())).orElse("");
+      if (!people.isEmpty()) {
+        rows.add(new Passage.Labelled.Row(label, true, day, people));
+      }
+    }
+    return rows;
+  }
+
+  /** Only the name is bold, without any "(chair)" that follows it. */
+  private static Passage line(List<String> person) {
+    String name = person.get(0).split(" \\(", 2)[0];
+    String line = person.stream().filter(cell -> !cell.isEmpty()).collect(Collectors.joining(", "));
+    return new Passage.RunIn(name, line.substring(name.length()));
   }
 
   private List<List<String>> deciders(StepStatus step, KnownEntry entry) {

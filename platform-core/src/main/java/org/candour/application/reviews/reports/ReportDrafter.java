@@ -4,8 +4,10 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.document.write.drawing.Drawing;
@@ -13,7 +15,6 @@ import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
-import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
@@ -28,16 +29,18 @@ import org.candour.engine.reports.ReviewAnswer;
 
 /**
  * Drafts the tables of a report from the record's dates, names and choices. They are changed by
- * correcting the record.
+ * correcting the record. The API returns them, and reports before layout 5 print them.
  *
  * @param datesEachEvent whether it gives every notice, death and decision, unlike earlier layouts
+ * @param datesStatements whether it dates even a lone answer about proceedings
  */
 record ReportDrafter(
     ReviewRecord record,
     ReportTemplate template,
     ReportLayout layout,
     boolean tabulatesDeaths,
-    boolean datesEachEvent) {
+    boolean datesEachEvent,
+    boolean datesStatements) {
 
   private static final String NOT_RECORDED = "Not recorded";
 
@@ -93,7 +96,7 @@ record ReportDrafter(
   }
 
   /** A fact that is each subject's own, or that differs between them, is given for each of them. */
-  private String forEachSubject(ReviewAnswer answer) {
+  String forEachSubject(ReviewAnswer answer) {
     if (answer.field().meaning() == Meaning.SUBJECT_DEATH
         && record.family().subjects().stream().noneMatch(FamilyMember::hasDied)) {
       return SubjectView.NO_DEATH;
@@ -124,10 +127,11 @@ record ReportDrafter(
   }
 
   /** Returns the tables that come after the section's text. */
-  List<Passage.Table> trailingTables(ReportTemplate.Section section, List<ActionStatus> actions) {
+  List<Passage.Table> trailingTables(
+      ReportTemplate.Section section, List<ChronologyEvent> events, List<ActionStatus> actions) {
     List<Passage.Table> tables = new ArrayList<>();
     if (layout == ReportLayout.NARRATIVE && template.listsKeyEvents(section)) {
-      tables.add(keyEvents());
+      tables.add(keyEvents(events));
     }
     if (section.shows().contains(ReportTemplate.Listing.ACTIONS)) {
       tables.add(actions(actions));
@@ -135,11 +139,11 @@ record ReportDrafter(
     return tables.stream().filter(table -> !table.rows().isEmpty()).toList();
   }
 
-  private Passage.Table keyEvents() {
+  private static Passage.Table keyEvents(List<ChronologyEvent> events) {
     return new Passage.Table(
         "Key events",
         List.of("Date", "Agency", "Event"),
-        record.keyEvents(template).stream()
+        events.stream()
             .map(
                 event ->
                     List.of(
@@ -149,7 +153,7 @@ record ReportDrafter(
             .toList());
   }
 
-  private Passage.Table actions(List<ActionStatus> actions) {
+  Passage.Table actions(List<ActionStatus> actions) {
     return new Passage.Table(
         "Actions",
         List.of("Action", "Owner", "Due date"),
@@ -177,7 +181,30 @@ record ReportDrafter(
               template.recipient() + " reference",
               record.recipientReference(template, datesEachEvent).orElse(NOT_RECORDED)));
     }
-    rows.add(List.of(REFERRAL_RECEIVED, LondonTime.format(record.review().opened().day())));
+    dates(true)
+        .forEach(date -> rows.add(List.of(date.getKey(), LondonTime.format(date.getValue()))));
+    if (layout == ReportLayout.NARRATIVE) {
+      List<ReviewAnswer> proceedings = record.answers().proceedings(template);
+      // Answers that were given at different times can contradict each other.
+      boolean cited = datesStatements || (datesEachEvent && proceedings.size() > 1);
+      for (ReviewAnswer answer : proceedings) {
+        rows.add(
+            List.of(
+                "Parallel proceedings",
+                cited ? record.answers().attribution(answer).after(answer.text()) : answer.text()));
+      }
+    }
+    return rows;
+  }
+
+  /**
+   * Returns the review's own dates, each after its label.
+   *
+   * @param withDecision whether to include the meeting that decided
+   */
+  List<Map.Entry<String, LocalDate>> dates(boolean withDecision) {
+    List<Map.Entry<String, LocalDate>> rows = new ArrayList<>();
+    rows.add(Map.entry(REFERRAL_RECEIVED, record.review().opened().day()));
     for (StepStatus step : record.review().steps()) {
       if (step.step() instanceof Step.Obligation notice
           && notice.recipientNames().contains(template.recipient())
@@ -188,9 +215,7 @@ record ReportDrafter(
                   + SubjectView.aboutNotice(given, record.family())
                       .filter(about -> datesEachEvent)
                       .orElse("");
-          given
-              .knownDate()
-              .ifPresent(met -> rows.add(List.of(label, LondonTime.format(met.day()))));
+          given.knownDate().ifPresent(met -> rows.add(Map.entry(label, met.day())));
         }
       }
     }
@@ -202,30 +227,9 @@ record ReportDrafter(
               sentBack -> meetingRow("Date of an earlier meeting", sentBack).ifPresent(rows::add));
       decisionMakers().stages(step).stream()
           .filter(stage -> stage.disagreement().sitting().isPresent())
-          .forEach(
-              stage -> rows.add(List.of("Date of the meeting", LondonTime.format(stage.day()))));
-      meetingRow("Date of the meeting", step).ifPresent(rows::add);
-    }
-    if (layout == ReportLayout.NARRATIVE) {
-      List<ReviewAnswer> proceedings =
-          Stream.concat(
-                  record.view().framework().facts().values().stream(),
-                  record.review().type().questions())
-              .filter(
-                  field ->
-                      field.meaning() == Meaning.PROCEEDINGS && field.kind().is(Meaning.Shape.TEXT))
-              .map(Field::id)
-              .distinct()
-              .filter(id -> !template.draftsFrom(id))
-              .flatMap(id -> record.answers().to(id, template))
-              .toList();
-      // Answers that were given at different times can contradict each other.
-      boolean cited = datesEachEvent && proceedings.size() > 1;
-      for (ReviewAnswer answer : proceedings) {
-        rows.add(
-            List.of(
-                "Parallel proceedings",
-                cited ? record.answers().attribution(answer).after(answer.text()) : answer.text()));
+          .forEach(stage -> rows.add(Map.entry("Date of the meeting", stage.day())));
+      if (withDecision) {
+        meetingRow("Date of the meeting", step).ifPresent(rows::add);
       }
     }
     return rows;
@@ -315,22 +319,22 @@ record ReportDrafter(
     return member.livesElsewhere() ? "No" : "Not known";
   }
 
-  private List<StepStatus> decided() {
+  List<StepStatus> decided() {
     return template.decisions().stream()
         .flatMap(id -> record.review().step(id).stream())
         .filter(step -> step.outcomeLabel().isPresent() && step.met().isPresent())
         .toList();
   }
 
-  private Optional<List<String>> meetingRow(String label, StepStatus decision) {
+  private Optional<Map.Entry<String, LocalDate>> meetingRow(String label, StepStatus decision) {
     return record
         .answers()
         .completion(decision)
         .filter(entry -> entry.event().basedOnSitting().isPresent())
-        .map(entry -> List.of(label, LondonTime.format(entry.happened().day())));
+        .map(entry -> Map.entry(label, entry.happened().day()));
   }
 
-  private DecisionMakers decisionMakers() {
+  DecisionMakers decisionMakers() {
     return new DecisionMakers(record, layout);
   }
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import org.candour.application.cases.papers.DeclaredMeanings;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.sections.ReportText;
@@ -16,6 +16,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.reports.ReportBoxIds;
 import org.candour.engine.reports.ReportStatus;
 
 /** Maps a command on a report to events, given the report as it is before the command. */
@@ -30,18 +31,19 @@ record ReportEventMapper(ReportView report) {
       return List.of(check(check));
     }
     if (command instanceof ReportCommand.SubmitReport submit) {
-      return List.of(submit(submit));
+      return afterFixingEvents(submit(submit));
     }
     if (command instanceof ReportCommand.RedirectReport redirect) {
       requireSubmittable();
-      return List.of(
+      return afterFixingEvents(
           new ReportEvent.ReportRedirected(
               command.review(),
               redirect.signer(),
               ReportLayout.CURRENT,
               Map.of(
                   ReportEvent.ReportRedirected.REASON,
-                  new Value.Text(ReportText.normalise(redirect.reason())))));
+                  new Value.Text(ReportText.normalise(redirect.reason()))),
+              meanings()));
     }
     if (command instanceof ReportCommand.SignOffReport signOff) {
       return List.of(new ReportEvent.ReportSignedOff(command.review(), signOff.submission()));
@@ -54,6 +56,23 @@ record ReportEventMapper(ReportView report) {
             Map.of(
                 ReportEvent.ReportReturned.REASON,
                 new Value.Text(ReportText.normalise(changes.reason())))));
+  }
+
+  /**
+   * Saves which events of a long chronology are printed, if nobody has. A later erasure could
+   * otherwise leave it short enough to be printed whole.
+   */
+  private List<JournalEvent> afterFixingEvents(JournalEvent submission) {
+    List<JournalEvent> events = new ArrayList<>();
+    for (ReportSection section : report.sections()) {
+      section
+          .boxes()
+          .find(ReportBoxIds.EVENTS)
+          .filter(box -> !report.status().answers().containsKey(box.id()))
+          .ifPresent(box -> events.addAll(save(unchanged(section, Map.of(box.id(), box.text())))));
+    }
+    events.add(submission);
+    return events;
   }
 
   /** Saves a section, and any other from which its new recommendations came. */
@@ -70,7 +89,7 @@ record ReportEventMapper(ReportView report) {
         new ArrayList<>(save(open.map(section -> moved.from(section, command)).orElse(command)));
     for (ReportSection other : report.sections()) {
       if (!moved.items().isEmpty() && !other.id().equals(command.section())) {
-        events.addAll(save(moved.from(other, unchanged(other))));
+        events.addAll(save(moved.from(other, unchanged(other, Map.of()))));
       }
     }
     // The chair's own amendment leaves the report with the chair.
@@ -80,13 +99,14 @@ record ReportEventMapper(ReportView report) {
     return events;
   }
 
-  private ReportCommand.SaveReportSection unchanged(ReportSection section) {
+  private ReportCommand.SaveReportSection unchanged(
+      ReportSection section, Map<String, String> answers) {
     return new ReportCommand.SaveReportSection(
         report.review().review(),
         section.id(),
         Optional.of(section.content().asMarkdown()),
         section.revision(),
-        Map.of(),
+        answers,
         true,
         Optional.empty());
   }
@@ -95,13 +115,20 @@ record ReportEventMapper(ReportView report) {
 
     Optional<ReportSection> section =
         report.section(command.section()).filter(found -> report.canEdit());
-    ReportText before = section.map(ReportSection::content).orElse(ReportText.EMPTY);
+    boolean byAgency = command.answers().keySet().stream().anyMatch(ReportBoxIds::isAgency);
+    ReportText before =
+        section
+            .map(found -> byAgency ? found.boxes().text() : found.content())
+            .orElse(ReportText.EMPTY);
     Optional<ReportText> text =
         command.text().map(typed -> before.revised(typed, command.markdown()));
     Map<String, Value> answers = changedAnswers(command, section);
     boolean replaced = report.status().answersReplaceCopies(command.section());
     boolean replaces =
-        text.isPresent() ? replaced : command.markdown() && !command.answers().isEmpty();
+        text.isPresent()
+            ? replaced
+            : command.markdown()
+                && !command.answers().keySet().stream().allMatch(ReportBoxIds::isBox);
     if (section.isPresent()) {
       ReportSection current = section.get();
       boolean sameText = text.map(before::equals).orElse(current.edit().isEmpty());
@@ -109,9 +136,13 @@ record ReportEventMapper(ReportView report) {
         return List.of();
       }
       SectionedDocument.requireRevision(current.revision(), command.revision(), () -> report);
+      boolean keepsBoxes = byAgency || (sameText && report.status().hasAgencyBoxes(current.id()));
       if (sameText) {
         // Answering a question does not stop drafted text from following the record.
-        text = current.edit().map(edit -> before);
+        text = current.edit().map(edit -> keepsBoxes ? current.boxes().text() : before);
+      }
+      if (keepsBoxes) {
+        putAgencyBoxes(current, command, text.isPresent(), answers);
       }
     }
     if (replaces && text.isEmpty()) {
@@ -127,19 +158,45 @@ record ReportEventMapper(ReportView report) {
         new ReportEvent.ReportSectionSaved(command.review(), command.section(), answers));
   }
 
-  private static Map<String, Value> changedAnswers(
+  /**
+   * Stores every agency's box that differs from its return. Beside saved text it stores them all,
+   * which tells that text from one that was written in their place.
+   */
+  private static void putAgencyBoxes(
+      ReportSection section,
+      ReportCommand.SaveReportSection command,
+      boolean all,
+      Map<String, Value> answers) {
+    for (ReportBox box : section.boxes().others()) {
+      if (ReportBoxIds.isAgency(box.id())) {
+        String key = ReportEvent.ReportSectionSaved.ANSWER + box.id();
+        String text = ReportText.normalise(command.answers().getOrDefault(box.id(), box.text()));
+        answers.remove(key);
+        if (all || !box.isCopy(text)) {
+          answers.put(key, value(text));
+        }
+      }
+    }
+  }
+
+  private Map<String, Value> changedAnswers(
       ReportCommand.SaveReportSection command, Optional<ReportSection> section) {
-    Map<String, String> before =
-        section.stream()
-            .flatMap(found -> found.questions().stream())
-            .collect(Collectors.toMap(ReportQuestion::id, ReportQuestion::answer));
+    Map<String, String> before = new HashMap<>();
+    section.ifPresent(
+        found -> {
+          found.questions().forEach(question -> before.put(question.id(), question.answer()));
+          found.boxes().others().forEach(box -> before.put(box.id(), box.text()));
+        });
     Map<String, Value> changed = new HashMap<>();
     command
         .answers()
         .forEach(
             (question, typed) -> {
               String answer = ReportText.normalise(typed);
-              if (!answer.equals(before.getOrDefault(question, ""))) {
+              boolean firstChoice =
+                  question.equals(ReportBoxIds.EVENTS)
+                      && !report.status().answers().containsKey(question);
+              if (firstChoice || !answer.equals(before.getOrDefault(question, ""))) {
                 changed.put(ReportEvent.ReportSectionSaved.ANSWER + question, value(answer));
               }
             });
@@ -190,7 +247,11 @@ record ReportEventMapper(ReportView report) {
 
   private JournalEvent submission(PersonId chair) {
     return new ReportEvent.ReportSubmitted(
-        report.review().review(), chair, Optional.of(ReportLayout.CURRENT));
+        report.review().review(), chair, Optional.of(ReportLayout.CURRENT), meanings());
+  }
+
+  private Optional<Integer> meanings() {
+    return Optional.of(DeclaredMeanings.current(report.caseView().frameworks()).version());
   }
 
   private void requireSubmittable() {

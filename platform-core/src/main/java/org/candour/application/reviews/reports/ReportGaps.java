@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Plural;
@@ -15,31 +16,44 @@ import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 
 /** Finds what each section of a review's report lacks, for its writer and its signer. */
-record ReportGaps(ReportContent content, List<FamilyMember> subjects, UncheckedText unchecked) {
-
-  List<SectionGap> of(
-      ReportTemplate.Section section,
-      String text,
-      List<ReportQuestion> questions,
-      List<String> recommendations) {
+record ReportGaps(ReportMaterial material, ReportContent content, UncheckedText unchecked) {
+  List<SectionGap> of(ReportSection drafted) {
+    ReportTemplate.Section section = drafted.template();
+    List<ReportQuestion> questions = drafted.questions();
+    List<String> recommendations = drafted.recommendations();
     List<SectionGap> gaps = new ArrayList<>();
     unchecked.gap(section.id()).ifPresent(gaps::add);
     if (content.isEmpty(section)) {
       gaps.add(SectionGap.unwritten(!section.optional()));
-    } else if (questions.isEmpty() && !section.covers().isEmpty() && !content.isWritten(section)) {
+    } else if (questions.isEmpty()
+        && !section.covers().isEmpty()
+        && !content.isWritten(section)
+        && material.lastCheck(section.id()).isEmpty()) {
       gaps.add(SectionGap.advice("Not written: it only repeats the record"));
     }
     if (content.status().state() != ReportStatus.State.SIGNED_OFF) {
       questions.forEach(question -> question.gap(recommendations).ifPresent(gaps::add));
     }
     if (section.shows().contains(ReportTemplate.Listing.FAMILY)) {
-      subjects.forEach(subject -> unrecordedDetails(subject).ifPresent(gaps::add));
+      material
+          .record()
+          .family()
+          .subjects()
+          .forEach(subject -> unrecordedDetails(subject).ifPresent(gaps::add));
     }
-    if (text.contains(RestrictedWords.MARKER)
-        || recommendations.stream().anyMatch(item -> item.contains(RestrictedWords.MARKER))
-        || questions.stream()
-            .anyMatch(question -> question.answer().contains(RestrictedWords.MARKER))) {
+    if (Stream.concat(drafted.boxTexts(), recommendations.stream())
+        .map(material.restricted()::withholdFrom)
+        .anyMatch(text -> text.contains(RestrictedWords.MARKER))) {
       gaps.add(SectionGap.advice("Restricted words or an unsafe address are withheld"));
+    }
+    for (ReportBox box : drafted.boxes().others()) {
+      if (box.awaitsAuthor() && content.status().state() != ReportStatus.State.SIGNED_OFF) {
+        gaps.add(
+            SectionGap.advice(
+                box.choices().isEmpty()
+                    ? "Nothing written about the file from " + box.label()
+                    : "No events chosen"));
+      }
     }
     if (content.actions().isEmpty()
         && recommendations.stream().anyMatch(SuggestedRecommendations::isSomething)) {

@@ -13,7 +13,7 @@ enum ReportLayout {
   NARRATIVE;
 
   /** The number that submissions store. It rises whenever drafting changes. */
-  static final int CURRENT = 4;
+  static final int CURRENT = 5;
 
   private static final int WITH_SOURCES_AFTER_TEXT = 3;
   private static final int FIRST_IN_MARKDOWN = 3;
@@ -61,12 +61,6 @@ enum ReportLayout {
   }
 
   private static int number(ReportStatus status) {
-    return status.fixedVersion().map(ReportLayout::number).orElse(CURRENT);
-  }
-
-  private static int number(JournalEntry submission) {
-    return submission.event() instanceof ReportEvent.ReportRedirected redirected
-        ? redirected.layout()
-        : ((ReportEvent.ReportSubmitted) submission.event()).layout().orElse(1);
+    return status.fixedVersion().map(entry -> ReportStatus.layoutOf(entry.event())).orElse(CURRENT);
   }
 }

@@ -2,18 +2,56 @@ package org.candour.application.reviews.reports;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionedDocument;
+import org.candour.document.write.pdf.FittedTables;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Letterhead;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.ReportStyle;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.time.LondonTime;
 
 /** Lays a report out for Word and PDF. */
 final class ReportPaper {
 
+  private static final String UNCHECKED =
+      "Text copied into it has not been checked, and may be out of date.";
+
   private ReportPaper() {}
 
   static GeneratedPaper of(ReportView report, Letterhead letterhead) {
+    if (!report.status().hasSummaryPage()) {
+      return inEarlierLayout(report, letterhead);
+    }
+    List<Passage> passages = new ArrayList<>(report.opening().passages());
+    if (!report.unchecked().sections().isEmpty()) {
+      passages.add(new Passage.Note(UNCHECKED));
+    }
+    for (ReportSection section : report.sections()) {
+      passages.add(new Passage.Heading(section.heading()));
+      passages.addAll(section.passages());
+    }
+    ReportTemplate template = report.template();
+    CaseView view = report.caseView();
+    ReportStyle style =
+        ReportStyle.paper(
+            report.opening().subtitle(),
+            view.framework().name() + ": " + template.nameInSentence() + " " + view.reference());
+    boolean signed = report.signOff().isPresent();
+    return new GeneratedPaper(
+        template.name(),
+        SectionedDocument.SENSITIVE,
+        FittedTables.in(passages),
+        DocumentNames.of(view, report.review(), template.name()) + (signed ? "" : " (draft)"),
+        Optional.of(letterhead),
+        List.of(),
+        Optional.of(signed ? style : style.asDraft(ReportOpening.DRAFT)));
+  }
+
+  private static GeneratedPaper inEarlierLayout(ReportView report, Letterhead letterhead) {
     boolean signed = report.signOff().isPresent();
     List<SectionedDocument.Section> sections =
         new ArrayList<>(report.sections().stream().map(ReportSection::printed).toList());
@@ -52,8 +90,6 @@ final class ReportPaper {
                     + ".")
         .orElse(
             "Draft. The chair has not signed off this report."
-                + (report.unchecked().sections().isEmpty()
-                    ? ""
-                    : " Text copied into it has not been checked, and may be out of date."));
+                + (report.unchecked().sections().isEmpty() ? "" : " " + UNCHECKED));
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.application.reviews.reports;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,12 +21,12 @@ import org.candour.engine.reports.Attribution;
  * @param genogram follows the leading tables, if the section lists a family with relatives
  * @param content the saved text, or else the draft
  * @param draft the text that the record gives
- * @param besideAnswers the part of the draft that the answers to its questions do not replace
  * @param revision the sequence number of the entry that last saved it; 0 if there is none
  * @param edit who saved the text; empty while the section follows the record
  * @param written whether it has text of the report's own, and so answers the questions it covers
  * @param questions those that the policy leaves to it, whose answers follow its text
- * @param answers the answers as they are printed
+ * @param passages what is printed under its heading
+ * @param listing what the editor shows of it beside its boxes
  */
 public record ReportSection(
     ReportTemplate.Section template,
@@ -37,14 +36,15 @@ public record ReportSection(
     ReportText content,
     List<Passage.Table> trailingTables,
     String draft,
-    ReportText besideAnswers,
     long revision,
     Optional<ReportView.Act> edit,
     boolean written,
     List<SectionGap> gaps,
     List<ReportQuestion> questions,
-    List<Passage> answers,
-    List<String> recommendations) {
+    List<String> recommendations,
+    SectionBoxes boxes,
+    List<Passage> passages,
+    List<Passage> listing) {
 
   /** The columns of a table of labelled values, which a page shows as a summary list. */
   public static final List<String> DETAIL_COLUMNS = List.of("Item", "Details");
@@ -104,47 +104,60 @@ public record ReportSection(
 
   /** Whether what it copies from the record is waiting to be moved into its answers. */
   public boolean offersDraftAnswers() {
-    return revision == 0 && asksQuestions() && !content.equals(besideAnswers);
+    return revision == 0 && questions.stream().anyMatch(question -> !question.draft().isEmpty());
   }
 
-  /** Whether it prints text that is its author's to change, apart from any answers. */
-  public boolean needsTextBox() {
-    return !asksQuestions()
-        || (revision > 0
-            && !content.isEmpty()
-            && (edit.isPresent() || !content.equals(besideAnswers)));
-  }
-
-  /** Returns the record's text that it prints without a box. */
-  public ReportText recordedText() {
-    return needsTextBox() || edit.isPresent() ? ReportText.EMPTY : besideAnswers;
+  /** Returns what a question's box holds: its answer, or else the record's, to be confirmed. */
+  public String shownAnswer(ReportQuestion question) {
+    return offersDraftAnswers() && question.answer().isEmpty()
+        ? question.draft()
+        : question.answer();
   }
 
   /** Returns the section as it is printed. */
   public SectionedDocument.Section printed() {
-    List<Passage> following = new ArrayList<>(answers);
-    if (!recommendations.isEmpty()) {
-      following.add(new Passage.Subheading("Recommendations"));
-      following.add(
-          new Passage.Items(
-              IntStream.range(0, recommendations.size())
-                  .mapToObj(
-                      index ->
-                          new Passage.Items.Item(
-                              (index + 1) + ".", recommendations.get(index), List.of()))
-                  .toList()));
-    }
-    return layOut(content, following).orElse("Nothing has been recorded under this heading.");
+    return SectionedDocument.Section.headed(id(), heading()).with(passages);
+  }
+
+  Passage numberedRecommendations() {
+    return new Passage.Items(
+        IntStream.range(0, recommendations.size())
+            .mapToObj(
+                index ->
+                    new Passage.Items.Item(
+                        (index + 1) + ".", recommendations.get(index), List.of()))
+            .toList());
+  }
+
+  /** Returns the text in all its boxes. */
+  Stream<String> boxTexts() {
+    return Stream.of(
+            Stream.of(text()),
+            questions.stream().map(ReportQuestion::answer),
+            boxes.others().stream().filter(box -> box.choices().isEmpty()).map(ReportBox::text))
+        .flatMap(texts -> texts);
   }
 
   /** Returns the gaps that its characters give while it can be changed. */
   public List<SectionGap> printGaps() {
-    return PrintGaps.in(
-        printed(),
-        text() + questions.stream().map(ReportQuestion::answer).collect(Collectors.joining()));
+    return printGaps(boxTexts().collect(Collectors.joining()));
+  }
+
+  /** Text that has moved to page 1 is still corrected in its section. */
+  List<SectionGap> printGaps(String editable) {
+    return PrintGaps.in(printed().with(boxTexts().map(Passage.Words::new).toList()), editable);
   }
 
   ReportSection withGaps(List<SectionGap> more) {
+    return with(Stream.concat(gaps.stream(), more.stream()).toList(), passages, listing);
+  }
+
+  ReportSection laidOut(List<Passage> printed, List<Passage> besideBoxes) {
+    return with(gaps, printed, besideBoxes);
+  }
+
+  private ReportSection with(
+      List<SectionGap> allGaps, List<Passage> printed, List<Passage> besideBoxes) {
     return new ReportSection(
         template,
         number,
@@ -153,30 +166,14 @@ public record ReportSection(
         content,
         trailingTables,
         draft,
-        besideAnswers,
         revision,
         edit,
         written,
-        Stream.concat(gaps.stream(), more.stream()).toList(),
+        allGaps,
         questions,
-        answers,
-        recommendations);
-  }
-
-  /** Returns only what the record lists in it. */
-  public SectionedDocument.Section listed() {
-    return layOut(recordedText(), List.of());
-  }
-
-  private SectionedDocument.Section layOut(ReportText shownText, List<Passage> following) {
-    return SectionedDocument.Section.headed(id(), heading())
-        .with(leadingTables)
-        .with(genogram.map(Passage.Picture::new).stream().toList())
-        .withText(shownText)
-        .with(following)
-        .with(
-            trailingTables.stream()
-                .flatMap(table -> Stream.<Passage>of(new Passage.Answer(table.name(), ""), table))
-                .toList());
+        recommendations,
+        boxes,
+        printed,
+        besideBoxes);
   }
 }

@@ -33,6 +33,7 @@ public record ReportView(
     ReviewStatus review,
     ReportTemplate template,
     ReportStatus status,
+    ReportOpening opening,
     List<ReportSection> sections,
     boolean decided,
     boolean outdated,
@@ -222,10 +223,7 @@ public record ReportView(
   }
 
   public Optional<Act> signOff() {
-    return status
-        .response()
-        .filter(entry -> state() == ReportStatus.State.SIGNED_OFF)
-        .map(entry -> Act.of(entry, caseView));
+    return opening.signOff();
   }
 
   /** Returns who asked for changes, while those are outstanding. */
@@ -246,13 +244,7 @@ public record ReportView(
 
   boolean withholdsWords() {
     return sections.stream()
-        .flatMap(
-            section ->
-                Stream.of(
-                        Stream.of(section.content().source()),
-                        section.questions().stream().map(ReportQuestion::answer),
-                        section.recommendations().stream())
-                    .flatMap(texts -> texts))
+        .flatMap(section -> Stream.concat(section.boxTexts(), section.recommendations().stream()))
         .anyMatch(text -> text.contains(RestrictedWords.MARKER));
   }
 }

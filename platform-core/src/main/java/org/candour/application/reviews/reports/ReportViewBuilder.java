@@ -1,21 +1,24 @@
 package org.candour.application.reviews.reports;
 
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cases.papers.DeclaredMeanings;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.sections.ReportText;
-import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
@@ -23,6 +26,7 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.access.ReportSigners;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.ReportTextChecks;
 import org.candour.engine.protections.RestrictedContent;
@@ -56,30 +60,38 @@ record ReportViewBuilder(
 
   private ReportView build(CaseView view, ReviewStatus review, ReportTemplate template) {
     ReportStatus status = ReportStatus.of(review.review(), view.history());
-    ReportLayout layout = ReportLayout.of(status);
     ReportTextChecks checks = new ReportTextChecks(opened.caseFile(), review);
     UncheckedText unchecked = new UncheckedText(checks.outstanding(), checks.recordVersion());
-    List<ReportSection> current =
-        sections(
-            new ReviewRecord(view, review, Long.MAX_VALUE, ReportLayout.hasEveryReferral(status)),
-            template,
+    CaseView named =
+        status.fixedVersion().map(submission -> namedAt(view, submission)).orElse(view);
+    ReportBody current =
+        body(
+            new ReviewRecord(named, review, Long.MAX_VALUE, ReportLayout.hasEveryReferral(status)),
             status,
-            layout,
             unchecked);
-    List<ReportSection> shown =
+    ReportBody shown =
         status
             .fixedVersion()
-            .flatMap(submission -> asSubmitted(review.review(), submission, status, unchecked))
+            .flatMap(
+                submission ->
+                    asSubmitted(review.review(), submission, named.names(), status, unchecked))
             .orElse(current);
+
     return new ReportView(
         view,
         review,
         template,
         status,
-        withPrintGaps(shown, template, status, view),
+        new ReportOpening(
+            shown.subtitle(),
+            shown.opening(),
+            status
+                .response()
+                .filter(entry -> status.state() == ReportStatus.State.SIGNED_OFF)
+                .map(entry -> ReportView.Act.of(entry, namedAt(view, entry)))),
+        withPrintGaps(shown.sections(), template, status, view),
         ReportStatus.isDecided(review, template),
-        !content(shown).equals(content(current))
-            || SendingRule.isSuperseded(review, view.history()),
+        !shown.readsAs(current) || SendingRule.isSuperseded(review, view.history()),
         unchecked,
         SignerChoice.of(
             new ReportSigners(opened.caseFile(), opened.assessment(), review, template), request));
@@ -90,8 +102,7 @@ record ReportViewBuilder(
     boolean signed = status.state() == ReportStatus.State.SIGNED_OFF;
     List<ReportSection> checked = new ArrayList<>();
     for (ReportSection section : sections) {
-      checked.add(
-          section.withGaps(signed ? PrintGaps.in(section.printed(), "") : section.printGaps()));
+      checked.add(section.withGaps(signed ? section.printGaps("") : section.printGaps()));
     }
     String signer =
         status.awaitedChair().map(chair -> PersonNames.nameOf(view.names(), chair)).orElse("");
@@ -106,72 +117,72 @@ record ReportViewBuilder(
     return checked;
   }
 
-  private Optional<List<ReportSection>> asSubmitted(
-      String reviewId, JournalEntry submission, ReportStatus status, UncheckedText unchecked) {
-    Instant at = submission.metadata().recorded();
-    List<JournalEntry> earlier =
-        opened.journal().entries().stream()
-            .filter(entry -> entry.sequence() <= submission.sequence())
-            .toList();
-    Assessment then = Engine.assess(request.data().asCaseFile(opened.row().id(), earlier), at, at);
+  private CaseView namedAt(CaseView view, JournalEntry entry) {
+    return view.withNames(request.data().namesAt(entry.metadata().recorded()));
+  }
+
+  private Optional<ReportBody> asSubmitted(
+      String reviewId,
+      JournalEntry submission,
+      Map<String, String> names,
+      ReportStatus status,
+      UncheckedText unchecked) {
     CaseView view =
         new CaseViewBuilder(request)
-            .ofCase(opened.row().id(), opened.journal(), then, opened.assessment());
+            .ofCase(
+                opened.row().id(), opened.journal(), assessmentAt(submission), opened.assessment())
+            .withNames(names);
     return view.assessment()
         .review(reviewId)
-        .flatMap(
-            review ->
-                review
-                    .type()
-                    .report()
-                    .map(
-                        template ->
-                            sections(
-                                new ReviewRecord(
-                                    view,
-                                    review,
-                                    submission.sequence(),
-                                    ReportLayout.hasEveryReferral(status)),
-                                template,
-                                status,
-                                ReportLayout.of(submission),
-                                unchecked)));
-  }
-
-  private static List<List<Object>> content(List<ReportSection> sections) {
-    return sections.stream()
+        .filter(review -> review.type().report().isPresent())
         .map(
-            section ->
-                List.<Object>of(
-                    section.leadingTables(),
-                    section.genogram(),
-                    section.content(),
-                    section.answers(),
-                    section.recommendations(),
-                    section.trailingTables()))
-        .toList();
+            review ->
+                body(
+                    new ReviewRecord(
+                        view, review, submission.sequence(), ReportLayout.hasEveryReferral(status)),
+                    status,
+                    unchecked));
   }
 
-  private List<ReportSection> sections(
-      ReviewRecord record,
-      ReportTemplate template,
-      ReportStatus status,
-      ReportLayout layout,
-      UncheckedText unchecked) {
-    ReportDrafter drafter =
-        new ReportDrafter(
-            record,
-            template,
-            layout,
-            ReportLayout.tabulatesDeaths(status),
-            ReportLayout.isConcise(status));
-    SectionTextDrafter texts = new SectionTextDrafter(record, template, status);
-    ReportContent content = new ReportContent(template, status, record.answers(), record.plan());
-    ReportGaps gaps = new ReportGaps(content, record.family().subjects(), unchecked);
-    // ages are fixed at submission, so that a birthday does not outdate the report
-    LocalDate agesOn =
-        LondonTime.dayOf(
-            status.fixedVersion().map(entry -> entry.metadata().recorded()).orElse(request.now()));
+  /** Assesses the case without later entries, or the meanings of later versions of the policy. */
+  private Assessment assessmentAt(JournalEntry submission) {
+    Instant at = submission.metadata().recorded();
+    CaseFile then =
+        request
+            .data()
+            .asCaseFile(
+                opened.row().id(),
+                opened.journal().entries().stream()
+                    .filter(entry -> entry.sequence() <= submission.sequence())
+                    .toList());
+    Assessment assessment = Engine.assess(then, at, at);
+    int latest =
+        assessment.all().stream()
+            .mapToInt(ReviewStatus::version)
+            .reduce(meanings(submission).version(), Math::max);
+    return latest >= then.frameworks().newest()
+        ? assessment
+        : Engine.assess(then.withFrameworks(then.frameworks().upTo(latest)), at, at);
+  }
+
+  /** A submission that stores no version is taken to have used the one that was in force. */
+  private DeclaredMeanings meanings(JournalEntry submission) {
+    FrameworkHistory policy = request.data().history();
+    Optional<Integer> stored =
+        submission.event() instanceof ReportEvent.ReportRedirected redirected
+            ? redirected.meanings()
+            : ((ReportEvent.ReportSubmitted) submission.event()).meanings();
+    return stored
+        .or(
+            () ->
+                policy
+                    .on(LondonTime.dayOf(submission.metadata().recorded()))
+                    .map(Framework::version))
+        .map(version -> DeclaredMeanings.asAt(policy, version))
+        .orElseGet(() -> DeclaredMeanings.current(policy));
+  }
+
+  private ReportBody body(ReviewRecord record, ReportStatus status, UncheckedText unchecked) {
     RestrictedWords restricted = RestrictedContent.in(opened.journal().entries()).words();
     RestrictedWords hidden =
         editing
@@ -179,53 +190,93 @@ record ReportViewBuilder(
                 .restricted()
                 .words()
             : restricted;
+    ReportMaterial material =
+        ReportMaterial.of(
+            record,
+            status,
+            status
+                .fixedVersion()
+                .map(this::meanings)
+                .orElseGet(() -> DeclaredMeanings.current(request.data().history())),
+            restricted,
+            // The day is fixed at submission, so that a birthday does not outdate the report.
+            LondonTime.dayOf(
+                status
+                    .fixedVersion()
+                    .map(entry -> entry.metadata().recorded())
+                    .orElse(request.now())));
+    ReportContent content =
+        new ReportContent(material.template(), status, record.answers(), record.plan());
+    ReportGaps gaps = new ReportGaps(material, content, unchecked);
+
     List<ReportSection> sections = new ArrayList<>();
-    for (ReportTemplate.Section section : template.sections()) {
-      Optional<Value> saved = status.savedText(section.id());
-      ReportText draft = texts.text(section).map(restricted::withholdFrom);
-      ReportText besideAnswers = texts.besideAnswers(section).map(restricted::withholdFrom);
-      boolean concise = ReportLayout.isConcise(status);
-      Optional<JournalEntry> edit = saved.map(value -> status.edits().get(section.id()));
-      ReportText text =
-          edit.map(
-                  entry ->
-                      ReportText.stored(
-                          hidden.withholdFrom(text(saved.orElseThrow())), entry.event().answers()))
-              .orElse(concise && status.answersReplaceCopies(section.id()) ? besideAnswers : draft);
-      List<String> recommendations =
-          content.recommendations(section).stream()
-              .map(ReportViewBuilder::text)
-              .map(hidden::withholdFrom)
-              .toList();
-      List<ReportQuestion> questions = questions(section, content, texts, restricted, hidden);
-      sections.add(
-          new ReportSection(
-              section,
-              sections.size() + 1,
-              drafter.leadingTables(section),
-              drafter.genogram(section, agesOn),
-              text,
-              drafter.trailingTables(section, content.actions()),
-              draft.asPlain(),
-              besideAnswers,
-              status.revision(section.id()),
-              edit.map(entry -> ReportView.Act.of(entry, record.view())),
-              content.isWritten(section),
-              editing
-                  ? gaps.of(
-                      section,
-                      restricted.withholdFrom(text.asPlain()),
-                      questions(section, content, texts, restricted, restricted),
-                      recommendations.stream().map(restricted::withholdFrom).toList())
-                  : gaps.of(section, text.asPlain(), questions, recommendations),
-              questions,
-              printed(questions, concise, text),
-              recommendations));
+    for (ReportTemplate.Section template : material.template().sections()) {
+      ReportSection section = section(template, sections.size() + 1, material, content, hidden);
+      sections.add(section.withGaps(gaps.of(section)));
     }
-    return sections;
+    return status.hasSummaryPage()
+        ? ReportComposer.compose(material, sections, content.actions())
+        : EarlierLayouts.compose(status, sections);
   }
 
-  private static String text(Value saved) {
+  private static ReportSection section(
+      ReportTemplate.Section section,
+      int number,
+      ReportMaterial material,
+      ReportContent content,
+      RestrictedWords hidden) {
+    ReportStatus status = material.status();
+    RestrictedWords restricted = material.restricted();
+    Optional<Value> saved = status.savedText(section.id());
+    ReportText draft = material.texts().text(section).map(restricted::withholdFrom);
+    ReportText besideAnswers =
+        material.texts().besideAnswers(section).map(restricted::withholdFrom);
+    Optional<JournalEntry> edit = saved.map(value -> status.edits().get(section.id()));
+    boolean replaced = ReportLayout.isConcise(status) && status.answersReplaceCopies(section.id());
+    ReportText text =
+        edit.map(
+                entry ->
+                    ReportText.stored(
+                        hidden.withholdFrom(text(saved.orElseThrow())), entry.event().answers()))
+            .orElse(replaced ? besideAnswers : draft);
+
+    List<ReportQuestion> questions =
+        questions(section, content, material.texts(), restricted, hidden);
+    ReportText recorded =
+        questions.stream().allMatch(ReportQuestion::listed) ? draft : besideAnswers;
+    SectionBoxesBuilder builder = new SectionBoxesBuilder(material, section, hidden);
+    SectionBoxes boxes =
+        builder.build(status.revision(section.id()) == 0 ? recorded : text, recorded, questions);
+    return new ReportSection(
+        section,
+        number,
+        material.tables().leadingTables(section),
+        material.tables().genogram(section, material.day()),
+        status.hasAgencyBoxes(section.id()) ? builder.joined(boxes) : text,
+        material
+            .tables()
+            .trailingTables(
+                section,
+                status.hasSummaryPage()
+                    ? material.events().printed()
+                    : material.record().keyEvents(material.template()),
+                content.actions()),
+        draft.asPlain(),
+        status.revision(section.id()),
+        edit.map(entry -> ReportView.Act.of(entry, material.record().view())),
+        content.isWritten(section),
+        List.of(),
+        questions,
+        content.recommendations(section).stream()
+            .map(ReportViewBuilder::text)
+            .map(hidden::withholdFrom)
+            .toList(),
+        boxes,
+        List.of(),
+        List.of());
+  }
+
+  static String text(Value saved) {
     if (saved instanceof Value.Erased) {
       return Redactor.MARKER;
     }
@@ -261,25 +312,5 @@ record ReportViewBuilder(
       from = to;
     }
     return questions;
-  }
-
-  /** A section's heading stands for its only question, unless other text comes between them. */
-  private static List<Passage> printed(
-      List<ReportQuestion> questions, boolean concise, ReportText text) {
-    List<Passage> passages = new ArrayList<>();
-    for (ReportQuestion question : questions) {
-      if (question.answer().isEmpty()) {
-        continue;
-      }
-      if (!concise) {
-        passages.add(new Passage.Answer(question.label(), question.answer()));
-        continue;
-      }
-      if (questions.size() > 1 || !text.isEmpty()) {
-        passages.add(new Passage.Subheading(question.label()));
-      }
-      passages.addAll(ReportText.markdown(question.answer()).passages());
-    }
-    return passages;
   }
 }

@@ -3,7 +3,9 @@ package org.candour.application.reviews.reports;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -91,6 +93,10 @@ public final class ReviewRecord {
         .toList();
   }
 
+  Journal journal() {
+    return journal;
+  }
+
   Family family() {
     return family;
   }
@@ -118,12 +124,21 @@ public final class ReviewRecord {
     return answers.completion(step).map(KnownEntry::event).flatMap(this::dissent);
   }
 
-  private Optional<String> dissent(JournalEvent decision) {
+  /** Names those who voted against a decision that was still made. */
+  Optional<String> dissenters(StepStatus step) {
+    return answers.completion(step).map(KnownEntry::event).flatMap(this::dissenters);
+  }
+
+  private Optional<String> dissenters(JournalEvent decision) {
     Disagreement votes = new Disagreement(decision.answers(), decision.basedOnSitting());
     List<String> against = votes.dissenters().stream().map(this::personName).toList();
+    return against.isEmpty() ? Optional.empty() : Optional.of(Sentence.and(against));
+  }
+
+  private Optional<String> dissent(JournalEvent decision) {
     Value given = decision.answers().get(DecisionEvent.DISSENT);
     String reasons = given == null ? "" : ": " + withoutRestricted(given.displayText());
-    return against.isEmpty() ? Optional.empty() : Optional.of(Sentence.and(against) + reasons);
+    return dissenters(decision).map(names -> names + reasons);
   }
 
   /** Returns the recipient's own references for the case: one for each notice that has one. */
@@ -183,6 +198,28 @@ public final class ReviewRecord {
         .filter(ChronologyEvent::isKey)
         .sorted(Comparator.comparing(ChronologyEvent::cells, Chronology.IN_ORDER))
         .toList();
+  }
+
+  /**
+   * Returns every event in the chronologies, in date order, by an id that holds no personal text.
+   */
+  Map<String, ChronologyEvent> events(ReportTemplate template) {
+    List<Map.Entry<String, ChronologyEvent>> found = new ArrayList<>();
+    for (ReviewAnswer answer :
+        answers
+            .quotable(template)
+            .filter(given -> given.field().kind() == FieldKind.CHRONOLOGY)
+            .toList()) {
+      List<ChronologyEvent> rows = events(answer).toList();
+      for (int row = 0; row < rows.size(); row++) {
+        found.add(
+            Map.entry(answer.sequence() + "-" + answer.field().id() + "-" + row, rows.get(row)));
+      }
+    }
+    found.sort(Comparator.comparing(event -> event.getValue().cells(), Chronology.IN_ORDER));
+    Map<String, ChronologyEvent> byId = new LinkedHashMap<>();
+    found.forEach(event -> byId.put(event.getKey(), event.getValue()));
+    return byId;
   }
 
   private static Stream<ChronologyEvent> events(ReviewAnswer chronology) {

@@ -20,6 +20,23 @@ import org.candour.engine.reports.ReviewAnswer;
 /** Drafts the text of a report's sections from the narrative answers in the record. */
 record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportStatus status) {
 
+  static final String INVOLVEMENT = "Each agency’s involvement:";
+
+  /** What follows the source of an answer that a later death has overtaken. */
+  static final String BEFORE_DEATH = ", before the death: ";
+
+  /** Returns the answers that a section copies, each with the line drafted above it, if any. */
+  Map<ReviewAnswer, String> subheadings(ReportTemplate.Section section) {
+    List<ReviewAnswer> answers = record.answers().copiedInto(section, template);
+    List<ReviewAnswer> copied = answers.stream().filter(this::isCopied).toList();
+    Map<ReviewAnswer, String> subheadings = new LinkedHashMap<>();
+    for (ReviewAnswer answer : answers) {
+      String words = subheading(answer, section, copied);
+      subheadings.put(answer, words.isEmpty() ? "" : Markdown.subheading(words));
+    }
+    return subheadings;
+  }
+
   ReportText text(ReportTemplate.Section section) {
     return new ReportText(source(section, this::isCopied), ReportLayout.format(status));
   }
@@ -133,7 +150,7 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
     if (ReportLayout.isConcise(status)) {
       Attribution source = record.answers().attribution(answer);
       return record.isOvertaken(answer)
-          ? source.source() + ", before the death: " + answer.text()
+          ? source.source() + BEFORE_DEATH + answer.text()
           : source.before(answer.text());
     }
     if (!ReportLayout.citesSources(status)) {
@@ -158,7 +175,7 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
           : ReportText.subheading(question);
     }
     if (record.answers().involvement(template).contains(answer)) {
-      return "Each agency’s involvement:";
+      return INVOLVEMENT;
     }
     boolean onlyQuestion =
         all.stream()

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.engine.cases.ReportTextChecks;
+import org.candour.engine.validation.Strictness;
 
 /**
  * The text that has to be checked before a report is signed off.
@@ -24,9 +25,17 @@ public record UncheckedText(Map<String, ReportTextChecks.Need> needs, long recor
         .map(need -> new SectionGap(describe(need), true));
   }
 
+  /** Whether a section's check holds back a client of this strictness. */
+  public boolean binds(String section, Strictness strictness) {
+    return strictness.includes(
+        needs.get(section) == ReportTextChecks.Need.STATEMENT
+            ? Strictness.FULL
+            : Strictness.RELEASE_1_1);
+  }
+
   private static String describe(ReportTextChecks.Need need) {
     return switch (need) {
-      case COPIED -> "Copied text not checked";
+      case COPIED, STATEMENT -> "Copied text not checked";
       case FACTS_CHANGED -> "Check again: the facts have changed";
       case SOURCE_CHANGED -> "Check again: a source has changed";
     };

@@ -42,6 +42,9 @@ import org.candour.application.meetings.packs.PackWorkTrigger;
 import org.candour.application.records.copies.Copy;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
+import org.candour.application.reviews.reports.ReportBox;
+import org.candour.application.reviews.reports.ReportFixture;
+import org.candour.application.reviews.reports.ReportSection;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.ReturnEvent;
@@ -49,6 +52,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
+import org.candour.engine.reports.ReportBoxIds;
 import org.candour.engine.validation.Journal;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -205,6 +209,29 @@ class ReturnUploadTest {
     assertThat(replies(asked))
         .extracting(reply -> reply.agency() + " " + reply.kind())
         .containsExactlyInAnyOrder("council ONLY_A_FILE", "police ANSWERS");
+  }
+
+  @Test
+  void gives_a_letter_a_box_in_the_report_with_its_file(TestStore db) throws IOException {
+    ReviewType plain = PathwayFixtures.withCompulsoryNote(false);
+    Asked asked =
+        Asked.on(db, ReportFixture.policy(plain, List.of()).pathway(plain.id()).orElseThrow());
+    done(asked.save(asked.uploadLetter("manager")));
+
+    ReportSection agencies =
+        asked
+            .casework()
+            .reports()
+            .view(asked.panel().user("manager"), asked.at().reference(), "review-1")
+            .flatMap(report -> report.section("agencies"))
+            .orElseThrow();
+
+    assertThat(agencies.boxes().others())
+        .filteredOn(ReportBox::awaitsAuthor)
+        .singleElement()
+        .matches(
+            box -> box.id().equals(ReportBoxIds.ofAgency("council")) && box.files().size() == 1);
+    assertThat(agencies.passages()).asString().contains("Replied with a document");
   }
 
   @Test

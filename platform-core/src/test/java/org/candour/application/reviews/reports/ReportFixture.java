@@ -44,7 +44,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
   }
 
   /** Returns the policy for a type of review, with the facts drafted from these answers. */
-  static Framework policy(ReviewType plain, List<String> facts) {
+  public static Framework policy(ReviewType plain, List<String> facts) {
     ReportTemplate report =
         new ReportTemplate(
             "Outcome report",

@@ -68,21 +68,21 @@ class ReportQuestionsTest {
   void replaces_the_copied_text_only_when_the_editor_saves_it_and_may_hold_a_list(TestStore db) {
     drafted(db);
     assertThat(section().questions().get(0).draft()).isEqualTo("Referral: A fall.");
-    assertThat(section().needsTextBox()).isFalse();
+    assertThat(section().boxes().text().source()).isEmpty();
 
     done(answer(QUESTION, "See above."));
-    assertThat(section().needsTextBox()).isTrue();
+    assertThat(section().boxes().text().source()).isEqualTo("Referral: A fall.");
     assertThat(paper())
         .as("as the API or release 1.1.0 saves it")
         .contains("A fall.", "See above.");
 
     done(answerInEditor("- She fell.\n- She rose."));
 
-    assertThat(section().printed().passages()).singleElement().isInstanceOf(Passage.Items.class);
-    assertThat(section().needsTextBox()).isFalse();
+    assertThat(printedAnswer()).singleElement().isInstanceOf(Passage.Items.class);
+    assertThat(section().boxes().text().source()).isEmpty();
     assertThat(section().isMissing()).isFalse();
     done(answer(QUESTION, "She fell."));
-    assertThat(section().printed().passages()).containsExactly(new Passage.Words("She fell."));
+    assertThat(printedAnswer()).containsExactly(new Passage.Words("She fell."));
 
     at.append(
         "manager",
@@ -194,5 +194,12 @@ class ReportQuestionsTest {
 
   private String paper() {
     return at.paper("manager").toString();
+  }
+
+  private List<Passage> printedAnswer() {
+    assertThat(section().passages()).hasSize(1);
+    Passage.Labelled.Row row = ((Passage.Labelled) section().passages().get(0)).rows().get(0);
+    assertThat(row.label()).isEqualTo(section().questions().get(0).label());
+    return row.passages();
   }
 }

@@ -349,7 +349,8 @@ class ReportServiceTest {
     assertThat(at.sendEmails().toString()).doesNotContain("sign off");
     GeneratedPaper paper = at.paper("nurse");
     assertThat(paper.marking()).doesNotContain("DRAFT");
-    assertThat(paper.toString()).contains("Signed off by director");
+    assertThat(paper.toString())
+        .contains("director, Director of Children", "signed off this report on");
     assertThat(covered(at, "manager"))
         .as("the facts only repeat the referral")
         .containsExactly("has-analysis", "has-decision");

@@ -11,6 +11,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
@@ -26,11 +27,23 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The tables of a report")
 class ReportTablesTest {
   private static List<List<String>> rows(ReportFixture at) {
-    return at.paper("manager").passages().stream()
-        .flatMap(
-            passage ->
-                passage instanceof Passage.Table table ? table.rows().stream() : Stream.empty())
-        .toList();
+    return at.paper("manager").passages().stream().flatMap(ReportTablesTest::rows).toList();
+  }
+
+  private static Stream<List<String>> rows(Passage passage) {
+    if (passage instanceof Passage.Facts facts) {
+      return facts.facts().stream().map(fact -> List.of(fact.label(), fact.value()));
+    }
+    if (passage instanceof Passage.Labelled labelled) {
+      return labelled.rows().stream()
+          .map(
+              row ->
+                  Stream.concat(
+                          Stream.of(row.label()),
+                          row.passages().stream().flatMap(PlainPassages::texts))
+                      .toList());
+    }
+    return passage instanceof Passage.Table table ? table.rows().stream() : Stream.empty();
   }
 
   @Test
@@ -51,7 +64,7 @@ class ReportTablesTest {
                 none),
             List.of(
                 "Oscar Hartwell, brother of Evie Hartwell",
-                "3 September 2018",
+                "3 Sep 2018",
                 "Serious harm",
                 "Male",
                 none,
@@ -87,5 +100,11 @@ class ReportTablesTest {
 
     assertThat(rows(new ReportFixture(decided, policy)))
         .contains(List.of("Who disagreed", "nurse: Nothing is new."));
+    assertThat(
+            PlainPassages.texts(
+                new ReportFixture(decided, policy).paper("manager").passages().get(0)))
+        .as("the panel on page 1")
+        .anyMatch(text -> text.contains("nurse disagreed."))
+        .noneMatch(text -> text.contains("Quorum"));
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.application.reviews.reports;
 
-import org.candour.application.common.command.ProtectionCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.candour.application.RestrictableReturn.EVENT;
@@ -37,6 +36,7 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ProtectionCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.sections.SectionGap;
@@ -53,7 +53,6 @@ import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.publication.ReleasableFiles;
@@ -221,7 +220,7 @@ class RestrictedAnswersTest {
     council.restrict("intelligence", "events");
 
     assertThat(paper("manager"))
-        .contains("Signed off by", RestrictedWords.MARKER, OPEN)
+        .contains("signed off this report on", RestrictedWords.MARKER, OPEN)
         .doesNotContain(RESTRICTED);
     assertThat(at.view("manager").outdated()).isTrue();
   }
@@ -493,7 +492,7 @@ class RestrictedAnswersTest {
 
     at = later;
     assertThat(paper("manager"))
-        .contains("Signed off by", "Name erased")
+        .contains("signed off this report on", "Name erased")
         .contains(Value.Erased.MARKER + " had three visits. " + RestrictedWords.MARKER + ".")
         .doesNotContain("Thackeray", "neighbour", "fears");
     CaseView view = at.caseView();
@@ -526,7 +525,9 @@ class RestrictedAnswersTest {
     assertThat(shareable(sibling)).doesNotContain(RESTRICTED);
     var protections = at.casework().protections();
     var copy = protections.view(at.user("manager"), sibling).orElseThrow().rows().get(0);
-    assertThat(copy.sources()).map(source -> source.reference().orElseThrow()).containsExactly(council.reference());
+    assertThat(copy.sources())
+        .map(source -> source.reference().orElseThrow())
+        .containsExactly(council.reference());
     council.at().onCase("manager", unrelated, mother);
     assertThat(shareable(unrelated)).as("a copy does not spread").contains(SECRET);
 

@@ -4,10 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.domain.rule.Reason;
+import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.challenges.ChallengeCard;
 import org.candour.web.common.challenges.ChallengeList;
@@ -83,17 +83,29 @@ public record SectionEditor(
     return card.isOpen() && outline.stream().noneMatch(entry -> entry.id().equals(card.section()));
   }
 
-  /** A line of the outline. */
-  public record Entry(String id, String heading, List<SectionGap> gaps) {
-
+  /**
+   * A line of the outline.
+   *
+   * @param toWrite whether the editor stops at it even if it does not hold the report back
+   */
+  public record Entry(String id, String heading, List<SectionGap> gaps, boolean toWrite) {
     private static final int LONGEST_MARK = 80;
+
+    public Entry(String id, String heading, List<SectionGap> gaps) {
+      this(id, heading, gaps, false);
+    }
 
     private Entry challenged() {
       return new Entry(
           id,
           heading,
           Stream.concat(Stream.of(new SectionGap("Challenge to answer", true)), gaps.stream())
-              .toList());
+              .toList(),
+          toWrite);
+    }
+
+    private boolean isDue() {
+      return toWrite || isLeft();
     }
 
     /** Whether it stops the report from being sent. */
@@ -154,15 +166,37 @@ public record SectionEditor(
     public boolean asksQuestions() {
       return answers.stream().anyMatch(answer -> !answer.listed());
     }
+
+    /**
+     * Whether its own text comes before its other boxes, as it does if it is more than an aside.
+     */
+    public boolean leadsWithText() {
+      boolean alone = passages.isEmpty() && answers.stream().allMatch(answer -> answer.text().isEmpty());
+return writable && (alone || !text.isEmpty());
+    }
   }
 
   /**
    * A question of the open section, with the name of its control and its text.
    *
    * @param listed whether the list of recommendations answers it
+   * @param files what to read before answering
+   * @param choices the labels of its tick boxes by id, if its text is the ids that are ticked
    */
   public record Answer(
-      String name, String label, String hint, boolean optional, String text, boolean listed) {
+      String name,
+      String label,
+      String hint,
+      boolean optional,
+      String text,
+      boolean listed,
+      List<Link> files,
+      Map<String, String> choices) {
+    public Answer(
+        String name, String label, String hint, boolean optional, String text, boolean listed) {
+      this(name, label, hint, optional, text, listed, List.of(), Map.of());
+    }
+
     /** Whether it needs its own box. One that the list answers has one only for earlier words. */
     public boolean needsBox() {
       return !listed || !text.isEmpty();
@@ -191,13 +225,14 @@ public record SectionEditor(
 
   /** Returns the id of the section to open first: one that is left, if there is one. */
   public static String firstLeft(List<Entry> outline) {
-    return outline.stream().filter(Entry::isLeft).findFirst().orElse(outline.get(0)).id();
+    return outline.stream().filter(Entry::isDue).findFirst().orElse(outline.get(0)).id();
   }
 
   /** Returns the name of the control that takes a quotation or an error that has no other. */
   String firstBox() {
     return section.answers().stream()
-        .filter(answer -> !section.writable() && answer.needsBox())
+        .filter(
+            answer -> !section.leadsWithText() && answer.needsBox() && answer.choices().isEmpty())
         .map(Answer::name)
         .findFirst()
         .orElse(
@@ -238,13 +273,14 @@ public record SectionEditor(
     return sectionsLeft() == 0 && !isChallengedAsAWhole();
   }
 
-  /** Looks after the open section, and then from the start. */
+  /** Looks after the open section, and then from the start while any section is left. */
   private Optional<Entry> nextLeft() {
     int open = outline.stream().map(Entry::id).toList().indexOf(section.id());
-    return IntStream.range(1, outline.size())
-        .mapToObj(step -> outline.get((open + step) % outline.size()))
-        .filter(Entry::isLeft)
-        .findFirst();
+    return outline.stream()
+        .skip(open + 1L)
+        .filter(Entry::isDue)
+        .findFirst()
+        .or(() -> outline.stream().limit(Math.max(0, open)).filter(Entry::isLeft).findFirst());
   }
 
   /** Returns where a button leads. Any that is not recognised stays on this section. */

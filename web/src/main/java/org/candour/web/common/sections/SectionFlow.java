@@ -176,7 +176,9 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
     FormData typed = RecommendationFields.keeping(data, withSaved(current, data));
     for (String box : data.fields().keySet()) {
       // An answer that the user left empty takes the colleague's.
-      if (box.equals(TEXT) || (box.startsWith(ANSWER) && !data.text(box).isEmpty())) {
+      if (box.equals(SectionInput.EVENTS)) {
+        typed = typed.with(box, data.all(box));
+      } else if (box.equals(TEXT) || (box.startsWith(ANSWER) && !data.text(box).isEmpty())) {
         typed = typed.with(box, data.verbatim(box));
       }
     }
@@ -197,7 +199,9 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
             .with(TEXT, section.text())
             .with(SectionInput.REVISION, Long.toString(section.revision()));
     for (SectionEditor.Answer answer : section.answers()) {
-      if (answer.needsBox()) {
+      if (!answer.choices().isEmpty()) {
+        saved = saved.with(answer.name(), List.of(answer.text().split(" ", -1)));
+      } else if (answer.needsBox()) {
         saved = saved.with(answer.name(), answer.text());
       }
     }

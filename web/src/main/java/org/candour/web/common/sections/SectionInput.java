@@ -10,6 +10,7 @@ import org.candour.application.common.sections.ReportText;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.engine.reports.ReportBoxIds;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.QuestionControls;
 
@@ -29,12 +30,16 @@ public record SectionInput(
 
   public static final String TEXT = "text";
   public static final String ANSWER = ReportEvent.ReportSectionSaved.ANSWER;
+  static final String EVENTS = ANSWER + ReportBoxIds.EVENTS;
   static final String REVISION = "revision";
 
   static SectionInput of(FormData data) {
     Map<String, String> answers = new TreeMap<>();
     data.after(ANSWER)
         .forEach(question -> answers.put(question, markdown(data, ANSWER + question)));
+    if (data.fields().containsKey(EVENTS)) {
+      answers.put(ReportBoxIds.EVENTS, String.join(" ", data.all(EVENTS)).strip());
+    }
     boolean hasText = data.fields().containsKey(TEXT) && !data.is("do", "redraft");
     return new SectionInput(
         hasText ? Optional.of(typed(data, TEXT)) : Optional.empty(),
@@ -52,7 +57,7 @@ public record SectionInput(
   static FormData converted(FormData data) {
     FormData converted = data;
     for (String box : data.fields().keySet()) {
-      if (box.equals(TEXT) || box.startsWith(ANSWER)) {
+      if (box.equals(TEXT) || (box.startsWith(ANSWER) && !box.equals(EVENTS))) {
         converted = converted.with(box, markdown(data, box));
       }
     }

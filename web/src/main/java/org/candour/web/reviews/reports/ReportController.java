@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.sections.ReportText;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportService;
@@ -233,14 +234,6 @@ public class ReportController extends AbstractTaskController {
                       editor.form(saved), form, List.of(id), after -> editor.redirect(after, data))
                   : editor.redirect(saved, data));
     }
-    if (data.is("do", "amend")) {
-      String recorded = section.recordedText().asMarkdown();
-      return editor.submit(
-          report,
-          data,
-          saver,
-          (saved, form) -> editor.form(saved).show(form.with(SectionInput.TEXT, recorded)));
-    }
     if (data.is("do", "submit")) {
       return thenNextTask(
           () ->
@@ -257,12 +250,20 @@ public class ReportController extends AbstractTaskController {
       section.questions().stream()
           .filter(question -> !question.draft().isEmpty())
           .forEach(question -> answers.put(question.id(), question.draft()));
+      section.boxes().others().stream()
+          .filter(box -> !box.recorded().isEmpty())
+          .forEach(box -> answers.put(box.id(), box.recorded()));
     } else if (text.isEmpty()) {
-      // Text that its author has emptied has no box, and stays empty.
-      text = section.edit().map(edit -> section.content().asMarkdown());
+      text = section.edit().map(edit -> section.boxes().text().asMarkdown());
+    } else if (section.edit().isEmpty() && isUnchanged(section.boxes().recorded(), text.get())) {
+      text = Optional.empty(); // so that it still follows the record
     }
     return new ReportCommand.SaveReportSection(
         review, section.id(), text, input.revision(), answers, true, input.recommendations());
+  }
+
+  private static boolean isUnchanged(ReportText shown, String typed) {
+    return shown.revised(typed, true).equals(shown);
   }
 
   private String url(ReportView report) {

@@ -6,9 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.reports.ReportBox;
 import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSource;
@@ -16,8 +20,10 @@ import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Plural;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.reports.ReportBoxIds;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReviewUrls;
+import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.sections.PassageView;
 import org.candour.web.common.sections.RecommendationFields;
@@ -30,7 +36,6 @@ import org.candour.web.common.sections.SectionInput;
  * @param draft the text that the record gives, if it differs from what the boxes hold
  * @param warning what saving does to a sign-off; empty if nothing
  * @param change why the open section has to be checked; empty if it does not
- * @param amendable whether it prints the record's text without a box
  */
 public record ReportEditorPage(
     CaseHeader head,
@@ -40,7 +45,6 @@ public record ReportEditorPage(
     String draft,
     String warning,
     String change,
-    boolean amendable,
     SignOffPanel signOff,
     TextCheckPanel check) {
 
@@ -53,31 +57,43 @@ public record ReportEditorPage(
         ReportSummary.of(view, report.review()).orElseThrow(),
         ReportPage.dueDate(report),
         editor(report, id),
-        differsFromDraft(section) ? section.draft() : "",
+        differsFromDraft(section) ? draft(section) : "",
         warning(report),
         Optional.ofNullable(report.unchecked().needs().get(id)).map(check::describe).orElse(""),
-        !section.recordedText().isEmpty(),
         SignOffPanel.of(report),
         check);
   }
 
+  private static String draft(ReportSection section) {
+    return Stream.concat(
+            section.boxes().others().stream()
+                .filter(box -> !ReportBoxIds.isAgency(box.id()))
+                .map(box -> ReportText.markdown(box.recorded()).asPlain()),
+            Stream.of(section.draft()))
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining("\n\n"));
+  }
+
   private static boolean differsFromDraft(ReportSection section) {
-    if (section.needsTextBox()) {
-      return !section.draft().equals(section.text());
-    }
-    return !section.recordedText().equals(section.besideAnswers())
+    return !section.boxes().text().asPlain().equals(section.boxes().recorded().asPlain())
+        || section.boxes().others().stream()
+            .anyMatch(box -> !box.recorded().isEmpty() && !box.recorded().equals(box.text()))
         || section.questions().stream()
             .anyMatch(
                 question ->
                     !question.draft().isEmpty()
-                        && !question.draft().equals(shown(section, question)));
+                        && !question.draft().equals(section.shownAnswer(question)));
   }
 
   static List<SectionEditor.Entry> outline(ReportView report) {
     return report.sections().stream()
         .map(
             section ->
-                new SectionEditor.Entry(section.id(), section.heading(), marks(report, section)))
+                new SectionEditor.Entry(
+                    section.id(),
+                    section.heading(),
+                    marks(report, section),
+                    awaitsWriting(section)))
         .toList();
   }
 
@@ -90,7 +106,7 @@ public record ReportEditorPage(
       if (question.gap(section.recommendations()).filter(marks::remove).isPresent()
           && question.required()) {
         toCheck = true;
-        toAnswer += shown(section, question).isEmpty() ? 1 : 0;
+        toAnswer += section.shownAnswer(question).isEmpty() ? 1 : 0;
       }
     }
     if (toAnswer > 0) {
@@ -102,10 +118,14 @@ public record ReportEditorPage(
     return marks;
   }
 
-  private static String shown(ReportSection section, ReportQuestion question) {
-    return section.offersDraftAnswers() && question.answer().isEmpty()
-        ? question.draft()
-        : question.answer();
+  /** Whether “Save and continue” stops at it, although it does not hold the report back. */
+  private static boolean awaitsWriting(ReportSection section) {
+    return section.gaps().contains(SectionGap.unwritten(false))
+        || section.boxes().others().stream().anyMatch(ReportBox::awaitsAuthor)
+        || !section.boxes().recommendations().isEmpty()
+        || (section.revision() == 0
+            && section.questions().stream()
+                .anyMatch(question -> section.shownAnswer(question).isEmpty()));
   }
 
   static SectionEditor editor(ReportView report, String id) {
@@ -138,18 +158,24 @@ public record ReportEditorPage(
                     id,
                     section.heading(),
                     section.template().hint().orElse(""),
-                    section.needsTextBox() ? section.content().asMarkdown() : "",
+                    section.boxes().text().asMarkdown(),
                     section.revision(),
-                    report.canEdit() && section.needsTextBox(),
-                    section.offersDraftAnswers() && report.submission().isEmpty(),
-                    PassageView.of(section.listed()),
-                    section.questions().stream()
-                        .map(question -> answer(section, question))
+                    report.canEdit(),
+                    (section.offersDraftAnswers() || !section.boxes().recommendations().isEmpty())
+                        && report.submission().isEmpty(),
+                    PassageView.of(section.listing()),
+                    Stream.concat(
+                            section.questions().stream().map(question -> answer(section, question)),
+                            section.boxes().others().stream().map(box -> answer(box, caseUrl)))
                         .toList()),
                 report.sources().stream().map(source -> source(section, source)).toList(),
                 destinations)
             .with(ReportPage.challenges(report));
-    return lists ? editor.listing(new RecommendationFields(section.recommendations())) : editor;
+    List<String> recommendations =
+        section.recommendations().isEmpty() && report.submission().isEmpty()
+            ? section.boxes().recommendations()
+            : section.recommendations();
+    return lists ? editor.listing(new RecommendationFields(recommendations)) : editor;
   }
 
   private static SectionEditor.Source source(ReportSection section, ReportSource source) {
@@ -185,14 +211,28 @@ public record ReportEditorPage(
   }
 
   private static SectionEditor.Answer answer(ReportSection section, ReportQuestion question) {
-    boolean only = section.questions().size() == 1;
     return new SectionEditor.Answer(
         SectionInput.ANSWER + question.id(),
         question.label(),
-        question.hint().or(() -> section.template().hint().filter(hint -> only)).orElse(""),
+        question.hint().orElse(""),
         // A section that is required needs its only question answered, unless it has other text.
-        !question.required() && !(only && section.recordedText().isEmpty()),
-        shown(section, question),
+        !question.required()
+            && !(section.questions().size() == 1 && section.boxes().text().isEmpty()),
+        section.shownAnswer(question),
         question.listed());
+  }
+
+  private static SectionEditor.Answer answer(ReportBox box, String caseUrl) {
+    return new SectionEditor.Answer(
+        SectionInput.ANSWER + box.id(),
+        box.label(),
+        box.hint(),
+        box.id().equals(ReportBoxIds.SUMMARY),
+        box.text(),
+        false,
+        box.files().entrySet().stream()
+            .map(file -> Link.to(file.getValue(), caseUrl + Urls.of("files", file.getKey())))
+            .toList(),
+        box.choices());
   }
 }

@@ -39,6 +39,8 @@ public record ReportPage(
     String dueDate,
     String sentOn,
     List<SendingForm.View> sending,
+    String subtitle,
+    List<PassageView> opening,
     List<Section> sections,
     String actionsHref,
     String letterheadHref) {
@@ -77,6 +79,8 @@ public record ReportPage(
         dueDate(report),
         sentOn(report),
         ReportSending.of(report).map(sending -> SendingForm.view(sending, form)).stream().toList(),
+        report.opening().subtitle(),
+        PassageView.of(report.opening().passages()),
         report.sections().stream()
             .map(
                 section ->

@@ -30,7 +30,7 @@ public record TextCheckPanel(
   String describe(ReportTextChecks.Need need) {
     String died = String.join(" ", deaths);
     return switch (need) {
-      case COPIED -> died.isEmpty() ? "This section draws on the record." : died;
+      case COPIED, STATEMENT -> died.isEmpty() ? "This section draws on the record." : died;
       case FACTS_CHANGED -> died.isEmpty() ? "The details of the case have changed." : died;
       case SOURCE_CHANGED -> "A source has changed.";
     };

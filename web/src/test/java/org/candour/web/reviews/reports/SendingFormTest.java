@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.candour.application.reviews.reports.ReportOpening;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.application.reviews.reports.SignerChoice;
@@ -25,7 +27,7 @@ class SendingFormTest {
     var text = new UncheckedText(Map.of(), 0);
     var signers = new SignerChoice(List.of(), List.of(), Map.of());
     var report =
-        new ReportView(view, review, template, status, List.of(), true, false, text, signers);
+        new ReportView(view, review, template, status, new ReportOpening("", List.of(), Optional.empty()), List.of(), true, false, text, signers);
     var step = review.type().step("ofsted-and-panel-told").orElseThrow();
     var forms = List.of(SendingForm.view(new ReportSending(report, step), FormView.empty()));
     var page = RecordCopy.with(ReportPage.of(report, FormView.empty()), "stage", "SIGNED");

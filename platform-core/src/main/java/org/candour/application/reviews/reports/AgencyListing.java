@@ -1,0 +1,78 @@
+package org.candour.application.reviews.reports;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.papers.AgencyReplies;
+import org.candour.application.cases.papers.AgencyReply;
+import org.candour.application.common.sections.ReportText;
+import org.candour.document.write.pdf.Passage;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.engine.reports.ReportBoxIds;
+
+/** Lists every agency that was asked for a return or took part, with the text of its box. */
+record AgencyListing(ReportMaterial material, SectionBoxes boxes) {
+
+  List<Passage> passages() {
+    Contributions contributions = Contributions.inReport(material.record(), material.template());
+    Map<String, List<String>> parts = contributions.besidesReturns(amongDecisionMakers());
+    Set<String> written = new HashSet<>();
+    List<Passage> passages = new ArrayList<>();
+    for (AgencyReplies kind : material.replies()) {
+      List<Passage.Labelled.Row> rows = new ArrayList<>();
+      for (AgencyReply reply : kind.replies()) {
+        List<String> note = new ArrayList<>(List.of(reply.note()));
+        Optional.ofNullable(parts.remove(reply.name())).ifPresent(note::addAll);
+        rows.add(
+            new Passage.Labelled.Row(
+                reply.name(), true, String.join("\n", note).strip(), body(reply, written)));
+      }
+      passages.add(new Passage.Note(kind.sentence()));
+      passages.add(new Passage.Labelled(rows));
+    }
+    List<Passage.Labelled.Row> others = new ArrayList<>();
+    contributions
+        .besidesReturns(List.of())
+        .forEach(
+            (agency, ways) -> {
+              if (parts.containsKey(agency)) {
+                others.add(
+                    Passage.Labelled.Row.named(
+                        agency, new Passage.Words(String.join(". ", ways) + ".")));
+              }
+            });
+    if (!others.isEmpty()) {
+      passages.add(new Passage.Labelled(others));
+    }
+    return passages;
+  }
+
+  /** An agency that answered several requests has its text beside the first. */
+  private List<Passage> body(AgencyReply reply, Set<String> written) {
+    String sentence = reply.sentence(material.day());
+    if (reply.kind() == AgencyReply.Kind.NOTHING) {
+      return List.of(new Passage.Urgent(sentence));
+    }
+    String text = boxes.find(ReportBoxIds.ofAgency(reply.agency())).map(ReportBox::text).orElse("");
+    List<Passage> body = new ArrayList<>();
+    if (!text.isEmpty() && written.add(reply.agency())) {
+      body.addAll(ReportText.markdown(text).passages());
+    }
+    if (body.isEmpty() || reply.kind() == AgencyReply.Kind.NIL_RETURN) {
+      body.add(0, new Passage.Words(sentence));
+    }
+    return body;
+  }
+
+  private List<String> amongDecisionMakers() {
+    boolean listed =
+        material.template().sections().stream()
+            .anyMatch(section -> section.shows().contains(ReportTemplate.Listing.DECISION_MAKERS));
+    return listed
+        ? material.tables().decisionMakers().agencies(material.tables().decided())
+        : List.of();
+  }
+}

@@ -1,0 +1,132 @@
+package org.candour.application.reviews.reports;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.papers.AnswerLayout;
+import org.candour.application.common.sections.ReportText;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.form.Field;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.reports.Attribution;
+import org.candour.engine.reports.ReportBoxIds;
+import org.candour.engine.reports.ReviewAnswer;
+
+/** Reads a section's boxes as the parts that its paper prints, and dates those that are copies. */
+record NarrativeReader(ReportMaterial material, ReportSection section) {
+
+  /** Returns its statements about the present, each as copied or as the author has updated it. */
+  List<NarrativePart> statements() {
+    List<NarrativePart> parts = new ArrayList<>();
+    for (ReviewAnswer answer :
+        material.record().answers().statementsIn(section.template(), material.template())) {
+      ReportBox box = section.boxes().find(ReportBoxIds.ofStatement(answer)).orElseThrow();
+      Optional<Field> question = Optional.of(answer.field());
+      if (!box.text().isEmpty()) {
+        parts.add(
+            box.isCopy(box.text())
+                ? part(question, new SourcedText(box.text(), Optional.of(answer), false, false))
+                : NarrativePart.own(
+                    question,
+                    "As at " + savedOn(ReportBoxIds.ofStatement(answer)),
+                    ReportText.markdown(box.text()).passages()));
+      }
+    }
+    return parts;
+  }
+
+  /** Returns its own text, and then the answers to its questions. */
+  List<NarrativePart> text() {
+    Map<ReviewAnswer, String> drafted = material.texts().subheadings(section.template());
+    List<NarrativePart> parts = new ArrayList<>();
+    for (SourcedText text : material.copies().read(section.boxes().text().asMarkdown(), drafted)) {
+      parts.add(
+          part(text.source().filter(answer -> !text.quoted()).map(ReviewAnswer::field), text));
+    }
+    for (ReportQuestion question : section.questions()) {
+      Optional<Field> field =
+          material
+              .record()
+              .review()
+              .type()
+              .questions()
+              .filter(asked -> asked.id().equals(question.id()))
+              .findFirst();
+      Map<ReviewAnswer, String> sources = new LinkedHashMap<>(drafted);
+      sources.keySet().removeIf(answer -> !question.sources().contains(answer.field().id()));
+      for (SourcedText text : material.copies().read(section.shownAnswer(question), sources)) {
+        parts.add(
+            part(
+                text.source().map(ReviewAnswer::field).filter(this::isAccount).or(() -> field),
+                text));
+      }
+    }
+    return parts;
+  }
+
+  private boolean isAccount(Field question) {
+    return material.means(question, Meaning.ACCOUNT);
+  }
+
+  private NarrativePart part(Optional<Field> question, SourcedText text) {
+    if (text.source().isEmpty()) {
+      return NarrativePart.own(question, "", text.passages());
+    }
+    ReviewAnswer answer = text.source().get();
+    Attribution source = material.record().answers().attribution(answer);
+    AnswerLayout layout = material.layout();
+    boolean present =
+        answer.isAboutPresent()
+            || layout.isAboutThePresent(answer.field())
+            || question.filter(layout::isAboutThePresent).isPresent();
+    String from = answer.fromAgency() ? "Return" : source.source();
+    String date = LondonTime.shorten(source.date());
+
+    List<String> note = new ArrayList<>();
+    if (present) {
+      note.add(
+          from
+              + (source.isDated() ? ", as at " : ", ")
+              + date
+              + (material.record().isOvertaken(answer) ? ", before the death" : ""));
+    } else if (text.quoted()
+        || !(answer.fromAgency() || answer.origin() == ReviewAnswer.Origin.DECISION)) {
+      note.add(from + ", " + date);
+    }
+    JournalEntry edit = material.status().edits().get(section.id());
+    if (text.edited() && edit != null) {
+      note.add("Edited " + day(edit));
+    } else if (present) {
+      material
+          .lastCheck(section.id())
+          .filter(check -> check.sequence() > answer.sequence())
+          .ifPresent(check -> note.add("Checked " + day(check)));
+    }
+    return new NarrativePart(
+        question,
+        answer.fromAgency() ? answer.source() : "",
+        String.join("\n", note),
+        text.source(),
+        text.passages());
+  }
+
+  private String savedOn(String box) {
+    return material.record().view().history().stream()
+        .filter(
+            entry ->
+                entry.event() instanceof ReportEvent event
+                    && event.review().equals(material.record().review().review()))
+        .filter(entry -> ReportBoxIds.savedBy(entry.event()).anyMatch(box::equals))
+        .reduce((earlier, later) -> later)
+        .map(NarrativeReader::day)
+        .orElseThrow();
+  }
+
+  private static String day(JournalEntry entry) {
+    return LondonTime.formatShort(LondonTime.dayOf(entry.metadata().recorded()));
+  }
+}

@@ -1,0 +1,342 @@
+package org.candour.application.reviews.reports;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.papers.AgencyReplies;
+import org.candour.application.cases.papers.OpeningSentences;
+import org.candour.application.common.sections.ReportText;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PassageRewriter;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.reports.ReportBoxIds;
+import org.candour.engine.reports.ReviewAnswer;
+
+/**
+ * Composes a report whose first page can be read alone. The reasons, the account and the answers
+ * that the policy names move there from their sections, unless they are too long for it.
+ */
+final class ReportComposer {
+  private static final String WHAT_HAPPENED = "What happened";
+  private static final int MOST_REPEATED_RECOMMENDATIONS = 3;
+
+  private final ReportMaterial material;
+  private final List<ReportSection> sections;
+  private final List<ActionStatus> actions;
+
+  /** What each section has not given up to page 1, by section id. */
+  private final Map<String, List<NarrativePart>> narrative = new HashMap<>();
+
+  private final Set<String> withReasonsMoved = new HashSet<>();
+  private final Set<String> withAccountMoved = new HashSet<>();
+  private final Set<String> withAnswersMoved = new HashSet<>();
+
+  private ReportComposer(
+      ReportMaterial material, List<ReportSection> sections, List<ActionStatus> actions) {
+    this.material = material;
+    this.sections = sections;
+    this.actions = actions;
+    for (ReportSection section : sections) {
+      NarrativeReader reader = new NarrativeReader(material, section);
+      List<NarrativePart> parts = new ArrayList<>(reader.statements());
+      parts.addAll(reader.text());
+      narrative.put(section.id(), parts);
+    }
+  }
+
+  static ReportBody compose(
+      ReportMaterial material, List<ReportSection> sections, List<ActionStatus> actions) {
+    return new ReportComposer(material, sections, actions).compose();
+  }
+
+  private ReportBody compose() {
+    List<Passage.Labelled.Row> inPanel = new ArrayList<>(reasons());
+    List<Passage> further = new ArrayList<>();
+    for (String id : material.template().summary()) {
+      further.addAll(furtherAnswers(id, inPanel));
+    }
+    List<Passage> opening = new ArrayList<>();
+    opening.add(new DecisionPanel(material).with(inPanel));
+    opening.add(new Passage.Heading("Summary"));
+    opening.addAll(new OpeningSentences(material.subjects()).passages());
+    opening.addAll(account());
+    opening.addAll(further);
+    sections.forEach(section -> repeatedRecommendations(section).ifPresent(opening::add));
+
+    PassageRewriter withholding = new PassageRewriter(material.restricted()::withholdFrom);
+    return new ReportBody(
+        material.restricted().withholdFrom(subtitle()),
+        withholding.rewrite(opening),
+        sections.stream()
+            .map(
+                section ->
+                    section.laidOut(
+                        withholding.rewrite(passages(section)),
+                        withholding.rewrite(listed(section))))
+            .toList());
+  }
+
+  private String subtitle() {
+    return "For the "
+        + material.template().recipient()
+        + material
+            .record()
+            .recipientReference(material.template())
+            .map(" · Your reference "::concat)
+            .orElse("")
+        + " · Our reference "
+        + material.record().view().reference();
+  }
+
+  private List<NarrativePart> narrativeOf(ReportSection section) {
+    return narrative.getOrDefault(section.id(), List.of());
+  }
+
+  /** Reasons stay in their section if the author has added to them there. */
+  private List<Passage.Labelled.Row> reasons() {
+    List<Passage.Labelled.Row> rows = new ArrayList<>();
+    for (ReportSection section : sections) {
+      List<NarrativePart> parts = narrativeOf(section);
+      if (!section.template().shows().contains(ReportTemplate.Listing.DECISION)
+          || material.tables().decided().isEmpty()) {
+        continue;
+      }
+      List<NarrativePart> reasons =
+          parts.stream()
+              .filter(
+                  part ->
+                      part.agency().isEmpty()
+                          && part.question()
+                              .filter(question -> material.means(question, Meaning.REASONS))
+                              .isPresent())
+              .toList();
+      boolean addedTo = parts.stream().anyMatch(NarrativePart::isPlain);
+      if (!reasons.isEmpty() && !addedTo && NarrativePart.fitSummary(reasons)) {
+        parts.removeAll(reasons);
+        withReasonsMoved.add(section.id());
+        reasons.forEach(
+            part ->
+                rows.add(
+                    new Passage.Labelled.Row(
+                        part.question().orElseThrow().label(),
+                        false,
+                        part.note(),
+                        part.passages())));
+      } else if (!reasons.isEmpty() || addedTo) {
+        rows.add(
+            Passage.Labelled.Row.named(
+                "Reasons",
+                new Passage.Words("The reasons are in section " + section.number() + ".")));
+      }
+    }
+    return rows;
+  }
+
+  /** A decision's answers are repeated in its panel. Any others move to the summary. */
+  private List<Passage> furtherAnswers(String id, List<Passage.Labelled.Row> inPanel) {
+    List<Passage> passages = new ArrayList<>();
+    boolean inBox = false;
+    for (ReportSection section : sections) {
+      List<NarrativePart> parts =
+          narrativeOf(section).stream()
+              .filter(part -> part.concerns(question -> question.id().equals(id)))
+              .toList();
+      inBox |=
+          !parts.isEmpty()
+              || section.template().answers().contains(id)
+              || hasStatementBox(section, id);
+      if (parts.isEmpty()) {
+        continue;
+      }
+      String label = parts.get(0).question().map(Field::label).orElse("");
+      if (!NarrativePart.fitSummary(parts)) {
+        passages.add(
+            labelled(
+                Passage.Labelled.Row.asked(
+                    label,
+                    new Passage.Words("The answer is in section " + section.number() + "."))));
+      } else if (isAskedAtDecision(id)
+          && parts.stream().allMatch(part -> part.agency().isEmpty())) {
+        parts.forEach(
+            part ->
+                inPanel.add(new Passage.Labelled.Row(label, false, part.note(), part.passages())));
+      } else {
+        narrativeOf(section).removeAll(parts);
+        withAnswersMoved.add(section.id());
+        passages.addAll(new NarrativeLayout(material, "").passages(parts));
+      }
+    }
+    OpeningSentences opening = new OpeningSentences(material.subjects());
+    for (ReviewAnswer answer : material.record().answers().to(id, material.template()).toList()) {
+      boolean typed =
+          answer.isNarrative()
+              || (answer.isAboutPresent() && answer.field().kind() == FieldKind.TEXT);
+      if ((inBox && typed)
+          || answer.value().open() instanceof Value.Erased
+          || opening.replaces(answer.field())) {
+        continue;
+      }
+      Passage.Labelled.Row row = material.layout().row(material.cite(answer));
+      if (isOfDecision(answer)) {
+        inPanel.add(row);
+      } else {
+        // A choice among the case's details is kept up to date, and needs no source.
+        boolean standing =
+            answer.origin() == ReviewAnswer.Origin.FACT && !typed && !answer.isAboutPresent();
+        passages.add(labelled(standing ? row.withNote("") : row));
+      }
+    }
+    return passages;
+  }
+
+  private boolean isAskedAtDecision(String id) {
+    return material.tables().decided().stream()
+        .flatMap(step -> step.step().questions().stream())
+        .anyMatch(question -> question.field().id().equals(id));
+  }
+
+  private boolean hasStatementBox(ReportSection section, String id) {
+    return material
+        .record()
+        .answers()
+        .statementsIn(section.template(), material.template())
+        .stream()
+        .anyMatch(answer -> answer.field().id().equals(id));
+  }
+
+  private static boolean isOfDecision(ReviewAnswer answer) {
+    return answer.origin() == ReviewAnswer.Origin.DECISION;
+  }
+
+  private List<Passage> account() {
+    Optional<String> summary =
+        sections.stream()
+            .flatMap(section -> section.boxes().find(ReportBoxIds.SUMMARY).stream())
+            .map(ReportBox::text)
+            .filter(text -> !text.isEmpty())
+            .findFirst();
+    if (summary.isPresent()) {
+      return List.of(
+          labelled(
+              new Passage.Labelled.Row(
+                  WHAT_HAPPENED, true, "", ReportText.markdown(summary.get()).passages())));
+    }
+    Optional<ReportTemplate.Section> holder = material.accountSection();
+    return sections.stream()
+        .filter(
+            section ->
+                holder.equals(Optional.of(section.template())) && !narrativeOf(section).isEmpty())
+        .findFirst()
+        .map(this::accountFrom)
+        .orElse(List.of());
+  }
+
+  private List<Passage> accountFrom(ReportSection section) {
+    List<NarrativePart> parts = List.copyOf(narrativeOf(section));
+    if (!NarrativePart.fitSummary(parts)) {
+      return List.of(
+          labelled(
+              Passage.Labelled.Row.named(
+                  WHAT_HAPPENED,
+                  new Passage.Words("The account is in section " + section.number() + "."))));
+    }
+    narrativeOf(section).clear();
+    withAccountMoved.add(section.id());
+    // The author's own words are labelled as the account too.
+    Optional<Field> account =
+        Optional.of(Field.ofPersonal("_account", "", FieldKind.NARRATIVE).meaning(Meaning.ACCOUNT));
+    return new NarrativeLayout(material, "")
+        .passages(
+            parts.stream()
+                .map(
+                    part -> part.isPlain() ? NarrativePart.own(account, "", part.passages()) : part)
+                .toList());
+  }
+
+  private static Optional<Passage> repeatedRecommendations(ReportSection section) {
+    int count = section.recommendations().size();
+    if (count > MOST_REPEATED_RECOMMENDATIONS) {
+      return Optional.of(
+          labelled(
+              Passage.Labelled.Row.named(
+                  "Recommendations",
+                  new Passage.Words(
+                      count + " recommendations are in section " + section.number() + "."))));
+    }
+    return recommendations(section);
+  }
+
+  private static Optional<Passage> recommendations(ReportSection section) {
+    List<String> items = section.recommendations();
+    if (items.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean none = items.size() == 1 && !SuggestedRecommendations.isSomething(items.get(0));
+    return Optional.of(
+        labelled(
+            Passage.Labelled.Row.named(
+                "Recommendations",
+                none ? new Passage.Words(items.get(0)) : section.numberedRecommendations())));
+  }
+
+  private List<Passage> passages(ReportSection section) {
+    SectionListing listing = new SectionListing(material, section);
+    List<Passage> passages = new ArrayList<>();
+    if (withAccountMoved.contains(section.id())) {
+      passages.add(new Passage.Note("The account is in the summary on page 1."));
+    }
+    if (section.template().shows().contains(ReportTemplate.Listing.AGENCIES)) {
+      passages.addAll(new AgencyListing(material, section.boxes()).passages());
+    }
+    passages.addAll(
+        listing.leading(
+            this::isInSummary,
+            withReasonsMoved.contains(section.id()) ? " The reasons are on page 1." : ""));
+    passages.addAll(
+        new NarrativeLayout(material, section.template().name()).passages(narrativeOf(section)));
+    recommendations(section).ifPresent(passages::add);
+    passages.addAll(listing.trailing(actions));
+    if (passages.isEmpty()) {
+      boolean moved =
+          withAnswersMoved.contains(section.id())
+              || material.record().answers().in(section.template(), material.template()).stream()
+                  .anyMatch(answer -> !answer.isNarrative() && isInSummary(answer));
+      passages.add(
+          moved
+              ? new Passage.Note("This is in the summary on page 1.")
+              : new Passage.Words("Nothing was written for this section."));
+    }
+    return passages;
+  }
+
+  /** Returns what the editor shows beside the boxes. */
+  private List<Passage> listed(ReportSection section) {
+    SectionListing listing = new SectionListing(material, section);
+    List<Passage> passages = new ArrayList<>(listing.leading(answer -> false, ""));
+    if (section.template().shows().contains(ReportTemplate.Listing.AGENCIES)) {
+      for (AgencyReplies kind : material.replies()) {
+        passages.add(new Passage.Note(kind.sentence()));
+        kind.missingSentence(material.day()).map(Passage.Urgent::new).ifPresent(passages::add);
+      }
+    }
+    passages.addAll(listing.trailing(actions));
+    return passages;
+  }
+
+  private boolean isInSummary(ReviewAnswer answer) {
+    return !isOfDecision(answer) && material.template().summary().contains(answer.field().id());
+  }
+
+  private static Passage labelled(Passage.Labelled.Row row) {
+    return new Passage.Labelled(List.of(row));
+  }
+}

@@ -1,0 +1,124 @@
+package org.candour.application.reviews.reports;
+
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.papers.AgencyReplies;
+import org.candour.application.cases.papers.AnswerLayout;
+import org.candour.application.cases.papers.DeclaredMeanings;
+import org.candour.application.cases.papers.PaperAnswer;
+import org.candour.application.cases.papers.PaperSubjects;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.form.Field;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.ReviewAnswer;
+
+/**
+ * What one version of a report is made from.
+ *
+ * @param subjects also holds the meanings from which its sentences are made
+ * @param restricted the words to withhold from every reader
+ * @param day the day on which it was submitted, or else today
+ */
+record ReportMaterial(
+    ReviewRecord record,
+    ReportStatus status,
+    ReportDrafter tables,
+    SectionTextDrafter texts,
+    SourcedTextReader copies,
+    ReportEvents events,
+    PaperSubjects subjects,
+    RestrictedWords restricted,
+    LocalDate day) {
+
+  static ReportMaterial of(
+      ReviewRecord record,
+      ReportStatus status,
+      DeclaredMeanings meanings,
+      RestrictedWords restricted,
+      LocalDate day) {
+    ReportTemplate template = record.review().type().report().orElseThrow();
+    return new ReportMaterial(
+        record,
+        status,
+        new ReportDrafter(
+            record,
+            template,
+            ReportLayout.of(status),
+            ReportLayout.tabulatesDeaths(status),
+            ReportLayout.isConcise(status),
+            status.hasSummaryPage()),
+        new SectionTextDrafter(record, template, status),
+        new SourcedTextReader(record, template, restricted),
+        ReportEvents.of(record, template, status),
+        PaperSubjects.of(record.view(), record.journal(), meanings),
+        restricted,
+        day);
+  }
+
+  ReportTemplate template() {
+    return tables.template();
+  }
+
+  AnswerLayout layout() {
+    return new AnswerLayout(subjects.meanings(), restricted);
+  }
+
+  /** Whether a question is declared to have a meaning. A guess does not count. */
+  boolean means(Field question, Meaning meaning) {
+    return subjects.meanings().of(question) == meaning;
+  }
+
+  /** Returns an answer with its source, and for each subject if they differ. */
+  PaperAnswer cite(ReviewAnswer answer) {
+    return PaperAnswer.of(answer, record.answers().attribution(answer))
+        .withText(tables.forEachSubject(answer));
+  }
+
+  /** Returns the first section that is drafted from the account of what happened. */
+  Optional<ReportTemplate.Section> accountSection() {
+    List<String> accounts =
+        Stream.concat(
+                record.view().framework().facts().values().stream(),
+                record.review().type().questions())
+            .filter(field -> means(field, Meaning.ACCOUNT))
+            .map(Field::id)
+            .toList();
+    return template().sections().stream()
+        .filter(section -> !Collections.disjoint(section.answers(), accounts))
+        .findFirst();
+  }
+
+  /**
+   * Returns the latest check of a section's text. One after the sign-off is no part of the report.
+   */
+  Optional<JournalEntry> lastCheck(String section) {
+    long signed =
+        status
+            .response()
+            .filter(entry -> status.state() == ReportStatus.State.SIGNED_OFF)
+            .map(JournalEntry::sequence)
+            .orElse(Long.MAX_VALUE);
+    return record.view().history().stream()
+        .filter(
+            entry ->
+                entry.sequence() < signed
+                    && entry.event() instanceof ReportEvent.ReportTextChecked check
+                    && check.review().equals(record.review().review())
+                    && check.sections().contains(section))
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Returns the agencies' replies to each request that the report draws on. */
+  List<AgencyReplies> replies() {
+    return AgencyReplies.of(record.view(), record.review(), record.journal()).stream()
+        .filter(kind -> template().drawsOn(record.review().type(), kind.step().id()))
+        .toList();
+  }
+}

@@ -1,0 +1,46 @@
+package org.candour.application.reviews.reports;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.document.write.pdf.Passage;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * A report's first page.
+ *
+ * @param subtitle its recipient and references
+ * @param summary the decision and the summary; empty for a version submitted before layout 5
+ * @param signOff who signed it off, by the name that they had then
+ */
+public record ReportOpening(
+    String subtitle, List<Passage> summary, Optional<ReportView.Act> signOff) {
+  static final String DRAFT = "Draft: not signed off";
+
+  public ReportOpening {
+    summary = List.copyOf(summary);
+  }
+
+  /** Returns the summary followed by the sign-off, or nothing if the report has no such page. */
+  public List<Passage> passages() {
+    if (summary.isEmpty()) {
+      return List.of();
+    }
+    String sentence =
+        signOff
+            .map(
+                act ->
+                    act.name()
+                        + ", "
+                        + act.role()
+                        + ", signed off this report on "
+                        + LondonTime.format(LondonTime.dayOf(act.at()))
+                        + ".")
+            .orElse(DRAFT);
+    List<Passage> passages = new ArrayList<>(summary);
+    passages.add(
+        new Passage.Labelled(
+            List.of(Passage.Labelled.Row.named("Sign-off", new Passage.Words(sentence)))));
+    return passages;
+  }
+}

@@ -1,0 +1,241 @@
+package org.candour.application.reviews.reports;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.cases.papers.AgencyReplies;
+import org.candour.application.cases.papers.AgencyReply;
+import org.candour.application.common.sections.Markdown;
+import org.candour.application.common.sections.ReportText;
+import org.candour.application.common.sections.SuggestedItems;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.reports.ReportBoxIds;
+import org.candour.engine.reports.ReviewAnswer;
+import org.candour.engine.validation.KnownEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out a section's boxes, and what each starts with.
+ *
+ * @param hidden the words to withhold from saved text
+ */
+record SectionBoxesBuilder(
+    ReportMaterial material, ReportTemplate.Section section, RestrictedWords hidden) {
+
+  /**
+   * Returns the boxes.
+   *
+   * @param text the section's text, apart from what its questions' boxes start with
+   * @param recorded that text as the record gives it
+   */
+  SectionBoxes build(ReportText text, ReportText recorded, List<ReportQuestion> questions) {
+    if (!material.status().hasSummaryPage()) {
+      return new SectionBoxes(text, recorded, List.of(), List.of());
+    }
+    List<ReportBox> boxes = new ArrayList<>();
+    material
+        .record()
+        .answers()
+        .statementsIn(section, material.template())
+        .forEach(answer -> boxes.add(statement(answer)));
+    if (section.shows().contains(ReportTemplate.Listing.AGENCIES)) {
+      boxes.addAll(agencies(text));
+    }
+    if (material.accountSection().orElse(material.template().sections().get(0)).equals(section)) {
+      boxes.add(summary());
+    }
+    if (material.template().listsKeyEvents(section)) {
+      material.events().box().ifPresent(boxes::add);
+    }
+    boolean apart = hasSavedText() && material.status().hasAgencyBoxes(section.id());
+    return new SectionBoxes(
+        apart ? text : withoutInvolvement(text),
+        withoutInvolvement(recorded),
+        boxes,
+        recommendations(questions));
+  }
+
+  /** Returns the section as one text, for the API, which has no box for each agency. */
+  ReportText joined(SectionBoxes boxes) {
+    Map<String, String> paragraphs = new LinkedHashMap<>();
+    for (ReportBox box : boxes.others()) {
+      if (ReportBoxIds.isAgency(box.id()) && !box.text().isEmpty()) {
+        paragraphs.put(box.id(), box.label() + ": " + box.text());
+      }
+    }
+    String agencies =
+        paragraphs.isEmpty()
+            ? ""
+            : Markdown.subheading(SectionTextDrafter.INVOLVEMENT)
+                + "\n"
+                + String.join("\n\n", paragraphs.values());
+    return ReportText.markdown((boxes.text().asMarkdown() + "\n\n" + agencies).strip());
+  }
+
+  private ReportBox summary() {
+    return ReportBox.ofText(
+        ReportBoxIds.SUMMARY,
+        "Summary",
+        "Say what happened in up to "
+            + ReportBoxIds.MOST_SUMMARY_WORDS
+            + " words, for page 1."
+            + (material.accountSection().isPresent()
+                ? " Without it, page 1 has this section’s text if that is short enough."
+                : ""),
+        saved(material.status().answers().get(ReportBoxIds.SUMMARY)).orElse(""),
+        "");
+  }
+
+  private ReportBox statement(ReviewAnswer answer) {
+    String id = ReportBoxIds.ofStatement(answer);
+    String recorded = copy(answer);
+    return ReportBox.ofText(
+        id,
+        material.layout().label(answer.field()),
+        material.layout().note(material.cite(answer)) + ". Bring it up to date if it has changed.",
+        saved(material.status().answers().get(id)).orElse(recorded),
+        recorded);
+  }
+
+  private List<ReportBox> agencies(ReportText text) {
+    Map<String, ReportBox> boxes = new LinkedHashMap<>();
+    for (AgencyReplies kind : material.replies()) {
+      for (AgencyReply reply : kind.replies()) {
+        if (reply.kind() != AgencyReply.Kind.NOTHING) {
+          boxes.computeIfAbsent(reply.agency(), agency -> agency(reply, text));
+        }
+      }
+    }
+    return List.copyOf(boxes.values());
+  }
+
+  private ReportBox agency(AgencyReply reply, ReportText text) {
+    String id = ReportBoxIds.ofAgency(reply.agency());
+    String recorded =
+        involvement().keySet().stream()
+            .filter(answer -> answer.source().equals(reply.name()))
+            .filter(answer -> SuggestedRecommendations.isSomething(answer.text()))
+            .map(this::copy)
+            .collect(Collectors.joining("\n\n"));
+    Optional<JournalEntry> edit = Optional.ofNullable(material.status().edits().get(section.id()));
+    boolean inText =
+        hasSavedText()
+            && !material.status().hasAgencyBoxes(section.id())
+            && reply.sequence().orElse(0L) < material.status().revision(section.id());
+    String shown =
+        edit.flatMap(
+                entry ->
+                    saved(entry.event().answers().get(ReportEvent.ReportSectionSaved.ANSWER + id)))
+            .orElseGet(() -> inText ? attributedTo(reply.name(), text) : recorded);
+    return new ReportBox(
+        id,
+        reply.name(),
+        "If you leave this empty, the report says “" + reply.sentence(material.day()) + "”",
+        shown,
+        recorded,
+        files(reply),
+        Map.of());
+  }
+
+  /** Text that was saved for the whole section has a paragraph for each agency that it kept. */
+  private String attributedTo(String agency, ReportText text) {
+    return material.copies().read(text.asMarkdown(), involvement()).stream()
+        .filter(part -> !part.quoted())
+        .filter(part -> part.source().filter(answer -> answer.source().equals(agency)).isPresent())
+        .map(SourcedText::markdown)
+        .collect(Collectors.joining("\n\n"));
+  }
+
+  /** Returns the latest version of each file that came with a return, unless it is restricted. */
+  private Map<String, String> files(AgencyReply reply) {
+    ReviewRecord record = material.record();
+    List<KnownEntry> entries =
+        record.answers().returns(material.template()).stream()
+            .filter(asked -> asked.agency().equals(reply.agency()))
+            .flatMap(asked -> asked.entries(record.journal()))
+            .toList();
+    List<Long> replaced =
+        entries.stream()
+            .flatMap(entry -> entry.event().attachedFile().flatMap(AttachedFile::replaces).stream())
+            .toList();
+    Map<String, String> files = new LinkedHashMap<>();
+    for (KnownEntry entry : entries) {
+      String name = entry.event().textOf(AttachedFile.NAME);
+      entry
+          .event()
+          .attachedFile()
+          .filter(file -> !name.isEmpty() && !replaced.contains(entry.sequence()))
+          .ifPresent(file -> files.put(file.id(), name));
+    }
+    return files;
+  }
+
+  private Map<ReviewAnswer, String> involvement() {
+    Map<ReviewAnswer, String> answers = material.texts().subheadings(section);
+    answers.keySet().removeIf(answer -> section.answers().contains(answer.field().id()));
+    return answers;
+  }
+
+  private ReportText withoutInvolvement(ReportText text) {
+    Map<ReviewAnswer, String> answers = involvement();
+    return answers.isEmpty()
+        ? text
+        : ReportText.markdown(material.copies().without(text.asMarkdown(), answers));
+  }
+
+  /** Returns what agencies recommended, until the section is first saved. */
+  private List<String> recommendations(List<ReportQuestion> questions) {
+    if (!material.template().listsRecommendations(section)
+        || material.status().revision(section.id()) > 0) {
+      return List.of();
+    }
+    List<String> sources =
+        questions.stream()
+            .filter(ReportQuestion::listed)
+            .flatMap(question -> question.sources().stream())
+            .toList();
+    return material
+        .record()
+        .answers()
+        .quotable(material.template())
+        .filter(
+            answer ->
+                answer.fromAgency() && answer.isNarrative() && answer.value().asText().isPresent())
+        .filter(
+            answer ->
+                sources.contains(answer.field().id())
+                    || material.means(answer.field(), Meaning.RECOMMENDATIONS))
+        .flatMap(
+            answer -> SuggestedItems.in(material.restricted().withholdFrom(answer.text())).stream())
+        .filter(
+            item ->
+                SuggestedRecommendations.isSomething(item)
+                    && !item.contains(RestrictedWords.MARKER))
+        .distinct()
+        .toList();
+  }
+
+  private boolean hasSavedText() {
+    return material.status().savedText(section.id()).isPresent();
+  }
+
+  private String copy(ReviewAnswer answer) {
+    return material.restricted().withholdFrom(Markdown.escape(answer.text()));
+  }
+
+  private Optional<String> saved(@Nullable Value value) {
+    return Optional.ofNullable(value)
+        .map(Value::open)
+        .map(ReportViewBuilder::text)
+        .map(hidden::withholdFrom);
+  }
+}

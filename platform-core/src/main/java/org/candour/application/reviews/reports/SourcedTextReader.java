@@ -1,0 +1,179 @@
+package org.candour.application.reviews.reports;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.sections.Markdown;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.reports.ReviewAnswer;
+
+/**
+ * Finds the copied answers in a box's text. In the editor a copy starts with the name of its
+ * source, which the paper moves to the margin. Only a source that the record has is recognised, and
+ * no other word is dropped but the subheading that was drafted above a copy.
+ */
+final class SourcedTextReader {
+  private static final Pattern BREAK = Pattern.compile("\\n\\s*\\n|\\n(?=## )");
+  private static final Pattern NOT_A_LETTER = Pattern.compile("[^\\p{L}\\p{N}]");
+  private static final String SUBHEADING = "## ";
+
+  /** An answer as it would be copied: its first paragraph has no prefix. */
+  private record Copy(ReviewAnswer answer, List<String> prefixes, List<String> paragraphs) {
+    Optional<String> after(String paragraph) {
+      return prefixes.stream()
+          .filter(paragraph::startsWith)
+          .findFirst()
+          .map(prefix -> paragraph.substring(prefix.length()));
+    }
+  }
+
+  private final ReviewRecord record;
+  private final RestrictedWords restricted;
+  private final Map<ReviewAnswer, Copy> copies = new HashMap<>();
+  private final List<ReviewAnswer> quotable;
+
+  SourcedTextReader(ReviewRecord record, ReportTemplate template, RestrictedWords restricted) {
+    this.record = record;
+    this.restricted = restricted;
+    this.quotable = record.answers().quotable(template).filter(ReviewAnswer::isNarrative).toList();
+  }
+
+  /**
+   * Splits a text into the author's words and copies.
+   *
+   * @param expected the answers that it was drafted from, each with its drafted subheading
+   */
+  List<SourcedText> read(String markdown, Map<ReviewAnswer, String> expected) {
+    List<String> paragraphs = paragraphs(markdown);
+    List<SourcedText> parts = new ArrayList<>();
+    List<String> own = new ArrayList<>();
+    String subheading = "";
+    int next = 0;
+    while (next < paragraphs.size()) {
+      String paragraph = paragraphs.get(next++);
+      Optional<Copy> found = sourceOf(paragraph, subheading, expected);
+      if (found.isEmpty()) {
+        subheading = paragraph.startsWith(SUBHEADING) ? paragraph : subheading;
+        own.add(paragraph);
+        continue;
+      }
+      Copy copy = found.get();
+      if (!own.isEmpty() && own.get(own.size() - 1).equals(expected.get(copy.answer()))) {
+        own.remove(own.size() - 1);
+      }
+      flush(own, parts);
+      List<String> words = new ArrayList<>(List.of(copy.after(paragraph).orElseThrow()));
+      List<String> original = copy.paragraphs().stream().map(SourcedTextReader::letters).toList();
+      while (next < paragraphs.size() && original.lastIndexOf(letters(paragraphs.get(next))) > 0) {
+        words.add(paragraphs.get(next++));
+      }
+      boolean edited = !words.stream().map(SourcedTextReader::letters).toList().equals(original);
+      // Behind its prefix, a first line that looks like a list was not escaped.
+      if (Markdown.escape(words.get(0)).equals(copy.paragraphs().get(0))) {
+        words.set(0, copy.paragraphs().get(0));
+      }
+      parts.add(
+          new SourcedText(
+              String.join("\n\n", words),
+              Optional.of(copy.answer()),
+              edited,
+              !expected.containsKey(copy.answer())));
+    }
+    flush(own, parts);
+    return parts;
+  }
+
+  /** Returns a text without the copies of some answers, and without their drafted subheading. */
+  String without(String markdown, Map<ReviewAnswer, String> removed) {
+    List<String> paragraphs = paragraphs(markdown);
+    List<String> kept = new ArrayList<>();
+    List<String> continuation = List.of();
+    for (String paragraph : paragraphs) {
+      Optional<Copy> copy =
+          sourceOf(paragraph, "", removed).filter(found -> removed.containsKey(found.answer()));
+      if (copy.isPresent()) {
+        continuation =
+            copy.get().paragraphs().stream().skip(1).map(SourcedTextReader::letters).toList();
+        kept.remove(removed.get(copy.get().answer()));
+      } else if (!continuation.contains(letters(paragraph))) {
+        continuation = List.of();
+        kept.add(paragraph);
+      }
+    }
+    return kept.equals(paragraphs) ? markdown : join(kept);
+  }
+
+  private static void flush(List<String> own, List<SourcedText> parts) {
+    if (!own.isEmpty()) {
+      parts.add(SourcedText.own(join(own)));
+      own.clear();
+    }
+  }
+
+  private static String join(List<String> paragraphs) {
+    return paragraphs.stream()
+        .map(paragraph -> paragraph + (paragraph.startsWith(SUBHEADING) ? "\n" : "\n\n"))
+        .collect(Collectors.joining())
+        .strip();
+  }
+
+  /**
+   * Prefers the answer that a paragraph repeats, then one that is expected under its subheading.
+   */
+  private Optional<Copy> sourceOf(
+      String paragraph, String subheading, Map<ReviewAnswer, String> expected) {
+    if (!paragraph.contains(": ")) {
+      return Optional.empty();
+    }
+    return Stream.concat(expected.keySet().stream(), quotable.stream())
+        .map(answer -> copies.computeIfAbsent(answer, this::copyOf))
+        .filter(copy -> !copy.paragraphs().isEmpty() && copy.after(paragraph).isPresent())
+        .min(
+            Comparator.comparing((Copy copy) -> !repeats(copy, paragraph))
+                .thenComparing(copy -> !subheading.equals(expected.get(copy.answer())))
+                .thenComparing(copy -> !expected.containsKey(copy.answer()))
+                .thenComparing(copy -> -sharedWords(copy, paragraph)));
+  }
+
+  private static boolean repeats(Copy copy, String paragraph) {
+    return letters(copy.after(paragraph).orElseThrow()).equals(letters(copy.paragraphs().get(0)));
+  }
+
+  private static long sharedWords(Copy copy, String paragraph) {
+    Set<String> words = new HashSet<>(List.of(copy.paragraphs().get(0).split(" ", -1)));
+    return Stream.of(paragraph.split(" ", -1)).filter(words::contains).count();
+  }
+
+  private Copy copyOf(ReviewAnswer answer) {
+    String source = record.answers().attribution(answer).source();
+    return new Copy(
+        answer,
+        List.of(source + ": ", source + SectionTextDrafter.BEFORE_DEATH),
+        paragraphs(restricted.withholdFrom(Markdown.escape(answer.text()))));
+  }
+
+  /** A subheading is a paragraph of its own, even with no empty line after it. */
+  private static List<String> paragraphs(String markdown) {
+    return BREAK
+        .splitAsStream(markdown)
+        .flatMap(
+            block ->
+                block.startsWith(SUBHEADING) ? Stream.of(block.split("\n", 2)) : Stream.of(block))
+        .filter(block -> !block.isBlank())
+        .toList();
+  }
+
+  /** Saving may change a copy's bullets and spaces, which does not make it the author's. */
+  private static String letters(String text) {
+    return NOT_A_LETTER.matcher(text).replaceAll("");
+  }
+}

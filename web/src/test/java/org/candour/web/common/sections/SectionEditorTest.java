@@ -1,0 +1,33 @@
+package org.candour.web.common.sections;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.application.common.sections.SectionGap;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("“Save and continue”")
+class SectionEditorTest {
+  private static final List<SectionEditor.Entry> OUTLINE =
+      List.of(
+          new SectionEditor.Entry("facts", "Facts", List.of()),
+          new SectionEditor.Entry("family", "Family", List.of(SectionGap.advice("Sex is missing"))),
+          new SectionEditor.Entry("voice", "Voice", List.of(SectionGap.unwritten(false)), true),
+          new SectionEditor.Entry("learning", "Learning", List.of(SectionGap.unwritten(true))));
+
+  private static String after(String section) {
+    SectionEditor.Open open = new SectionEditor.Open(section, "", "", "", 0, true, List.of());
+    return new SectionEditor("", OUTLINE, open, List.of(), Map.of())
+        .destination(SectionEditor.NEXT);
+  }
+
+  @Test
+  void stops_once_at_an_optional_section_that_is_not_written() {
+    assertThat(SectionEditor.firstLeft(OUTLINE)).isEqualTo("voice");
+    assertThat(after("facts")).isEqualTo("/sections/voice");
+    assertThat(after("voice")).isEqualTo("/sections/learning");
+    assertThat(after("learning")).isEqualTo("/sections/learning");
+  }
+}
