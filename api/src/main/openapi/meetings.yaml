@@ -1219,11 +1219,11 @@ components:
         marking: { description: The protective marking of each page. }
         pages: { description: "0 while it is being generated." }
         frontSheet:
-          description: "The meeting, then for each case the person, incident, decision, returns and parallel proceedings. Empty for a pack that was created without a front sheet."
+          description: "The labelled lines of page 1, then those of each case's summary. A summary is also the first of its case's `parts`."
     FrontSection:
       x-record: org.candour.api.meetings.packs.PackResponse$FrontSectionResponse
     FrontLine:
-      x-record: org.candour.document.write.pdf.FrontSection$Line
+      x-record: org.candour.api.meetings.packs.PackResponse$FrontLineResponse
       properties:
         warning: { description: "Whether the line is emphasised, as for a return that was not received." }
     PackNote:

@@ -20,12 +20,13 @@ import org.candour.application.common.disclosure.ReferredText;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.meetings.packs.PackListView;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.meetings.packs.PackView;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.contacts.ContactLetter;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.deploy.fixture.Values;
-import org.candour.document.write.pdf.FrontSection;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -240,7 +241,7 @@ class DemoContentTest {
   }
 
   @Test
-  void reads_a_complete_front_sheet() {
+  void reads_a_complete_case_summary() {
     TenantUser unit = Values.user("dudley", "angela-dunn");
     String name = "Ruby Cartwright";
     String reference = demo.caseOf(unit, name);
@@ -248,20 +249,14 @@ class DemoContentTest {
     demo.packs.make(unit, target);
     demo.packPdfs.run("node", true);
 
-    List<FrontSection> sheet = demo.packs.view(unit, target, 1).orElseThrow().cover().frontSheet();
-    assertThat(sheet)
-        .extracting(FrontSection::heading)
-        .containsSubsequence(name, "Incident", "Decision", "Parallel proceedings");
-    assertThat(sheet.stream().flatMap(section -> section.lines().stream()))
-        .filteredOn(line -> !line.text().equals("Not recorded"))
-        .extracting(FrontSection.Line::label)
-        .contains("Date of birth", "Present safety")
-        .anyMatch(label -> label.matches("Date of (death|the incident)"))
-        .anyMatch(label -> label.contains("proceedings"));
-    assertThat(sheet)
-        .flatExtracting(FrontSection::lines)
-        .filteredOn(line -> line.label().equals("Present safety"))
-        .allMatch(line -> line.text().matches(".+ \\(Source: .+, \\d+ \\w+ \\d{4}\\)"));
+    PackView.Part summary = demo.packs.view(unit, target, 1).orElseThrow().parts().get(0);
+    assertThat(
+            summary.passages().stream()
+                .flatMap(PlainPassages::texts)
+                .collect(Collectors.joining("\n")))
+        .containsSubsequence(name, "born ", "What happened", "Parallel proceedings")
+        .containsPattern("Safety \\(.+, as at \\d+ \\w+ \\d{4}\\)")
+        .doesNotContain("Not recorded");
   }
 
   @Test

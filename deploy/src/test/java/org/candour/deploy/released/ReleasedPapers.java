@@ -3,6 +3,7 @@ package org.candour.deploy.released;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +23,10 @@ import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.packs.PackPdfGenerator;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.meetings.packs.PackView;
 import org.candour.application.meetings.packs.PackWorkTrigger;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.fixture.Commands;
 import org.candour.document.write.pdf.DocxWriter;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.PdfPrinter;
@@ -57,8 +60,12 @@ final class ReleasedPapers {
   private final PackPdfGenerator packPdfs;
 
   ReleasedPapers(Store store) throws IOException {
+    this(store, RELEASE.endOfDay());
+  }
+
+  ReleasedPapers(Store store, Instant now) throws IOException {
     ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-    InstantSource clock = RELEASE::endOfDay;
+    InstantSource clock = () -> now;
     FileStorageConfig storage =
         FileStorageConfig.of(FileKeys.read(RELEASE.folder().resolve("files.key")));
     PackWorkTrigger trigger = new PackWorkTrigger();
@@ -111,13 +118,27 @@ final class ReleasedPapers {
         casework.minutes().view(reader, body, meeting, Optional.of(1)).orElseThrow());
   }
 
+  PackView packView() {
+    return packs.view(MANAGER, SENT_PACK, 1).orElseThrow();
+  }
+
   /** The database has no PDF of this pack, so it is built from its layout. */
   String pack() throws IOException {
-    packs.requestPdf(MANAGER, SENT_PACK, 1).orElseThrow();
+    return pack(SENT_PACK);
+  }
+
+  void makePack(PackTarget target) {
+    Commands.done(packs.make(MANAGER, target));
+    packPdfs.run("test", false);
+  }
+
+  String pack(PackTarget target) throws IOException {
+    packs.requestPdf(MANAGER, target, 1).orElseThrow();
     packPdfs.run("test", false);
     ByteArrayOutputStream pdf = new ByteArrayOutputStream();
-    packs.open(MANAGER, SENT_PACK, 1).orElseThrow().content().writeTo(pdf);
-    return textOfPdf(pdf.toByteArray());
+    packs.open(MANAGER, target, 1).orElseThrow().content().writeTo(pdf);
+    
+return textOfPdf(pdf.toByteArray());
   }
 
   private String asPdf(GeneratedPaper paper) throws IOException {

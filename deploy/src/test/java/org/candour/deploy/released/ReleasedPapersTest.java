@@ -12,6 +12,7 @@ import static org.candour.deploy.released.ReleasedPapers.asWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A paper is rebuilt from the journal when it is read, so a change to its layout could reword what
  * somebody has already signed. Lines may break elsewhere, but the words and their order must stay.
+ * A pack keeps its papers, but not its pages.
  */
 @Tag("database")
 @DisplayName("A paper that was signed, sent or confirmed in release 1.2.0")
@@ -44,13 +46,19 @@ class ReleasedPapersTest {
     try (InstallationFixture installation = InstallationFixture.on(database.migrate())) {
       ReleasedPapers papers = new ReleasedPapers(installation.store());
 
-      assertSameWordsAsReleased(papers.printAll());
+      Map<String, String> printed = papers.printAll();
+      SentPack pack = new SentPack(papers);
+      pack.assertSamePapers(
+          printed.getOrDefault(SentPack.FILE, ""), Files.readString(PAPERS.resolve(SentPack.FILE)));
+      assertSameWordsAsReleased(printed);
       assertDraftAnalysisHasABox(papers);
       assertErasureReaches(papers);
       new SignedReport(
               installation, DUDLEY_MANAGER, DUDLEY_CASE, RELEASE.endOfDay().plusSeconds(60))
           .assertOnlyWithholdingChangesIt();
+      List<String> packs = pack.oldAndNew();
       new ConfirmedMinutes(installation).assertOnlyErasureChangesThem();
+      pack.assertUnchangedByNewMeaningsAndNames(installation, packs);
     }
   }
 
@@ -62,6 +70,9 @@ class ReleasedPapersTest {
     }
     SoftAssertions softly = new SoftAssertions();
     for (Map.Entry<String, String> paper : printed.entrySet()) {
+      if (paper.getKey().equals(SentPack.FILE)) {
+        continue;
+      }
       softly
           .assertThat(paper.getValue())
           .as(paper.getKey())

@@ -19,18 +19,7 @@ final class PaperText {
   }
 
   static String of(PackCover cover) {
-    return lines(
-        Stream.concat(
-            Stream.of("# " + cover.title(), of(cover.passages())),
-            cover.frontSheet().stream()
-                .map(
-                    section ->
-                        "## "
-                            + section.heading()
-                            + "\n"
-                            + lines(
-                                section.lines().stream()
-                                    .map(line -> line.label() + ": " + line.text())))));
+    return lines(Stream.of("# " + cover.title(), of(cover.passages())));
   }
 
   static String of(List<Passage> passages) {

@@ -433,7 +433,11 @@ final class UnfoldingCase {
             account -> claim(papers.contains(account), whose + " has “" + account + "”"));
         copies.stream()
             .filter(pack -> pack.number() == latest)
-            .forEach(pack -> checkSafety(whose, PaperText.of(pack.cover())));
+            .forEach(
+                pack ->
+                    pack.parts().stream()
+                        .filter(PackView.Part::isSummary)
+                        .forEach(summary -> checkSafety(whose, PaperText.of(summary.passages()))));
       }
     }
   }

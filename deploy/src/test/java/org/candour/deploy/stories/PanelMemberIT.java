@@ -68,7 +68,7 @@ class PanelMemberIT extends AbstractUserStory {
   private void readsThePack(StoryUser susan) throws IOException {
     susan.opens(susan.url());
     susan.followsTo("/packs/1");
-    susan.waitsFor("Contents");
+    susan.waitsFor("Subject and papers");
     susan.reads("What information does your agency hold?", "Invented words.");
     susan.expands("Your private note");
     susan.page().locator("textarea[name='note']:visible").first().fill("Ask who was on call.");

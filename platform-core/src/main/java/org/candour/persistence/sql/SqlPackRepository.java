@@ -72,11 +72,13 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   @Override
   public boolean saveLayout(PartnershipId partnership, PackRow pack, ByteString layout) {
     return sql.changes(
-        "update pack set laid = ? where partnership = ? and id = ? and made_at = ? and laid is null",
+        "update pack set laid = ? where partnership = ? and id = ? and made_at = ? and coalesce(laid, ?) = ?",
         layout,
         partnership,
         pack.id(),
-        SqlTimestamps.forComparison(pack.made()));
+        SqlTimestamps.forComparison(pack.made()),
+        ByteString.utf8(""),
+        pack.layout().orElse(ByteString.utf8("")));
   }
 
   @Override

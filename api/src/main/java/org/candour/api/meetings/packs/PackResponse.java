@@ -4,15 +4,17 @@ import static org.candour.api.common.json.JsonResponse.nonEmpty;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.meetings.packs.PackCopyRow;
 import org.candour.application.meetings.packs.PackFailure;
 import org.candour.application.meetings.packs.PackView;
 import org.candour.document.write.pdf.Booklet.UnprintableReason;
-import org.candour.document.write.pdf.FrontSection;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PlainPassages;
 
@@ -33,8 +35,12 @@ public record PackResponse(
     List<PackPartResponse> parts)
     implements JsonResponse {
 
-  /** A group of lines on the front sheet. */
-  public record FrontSectionResponse(Optional<String> heading, List<FrontSection.Line> lines)
+  /** The labelled lines of page 1 or of a summary. */
+  public record FrontSectionResponse(Optional<String> heading, List<FrontLineResponse> lines)
+      implements JsonResponse {}
+
+  /** One labelled line of page 1 or of a summary. */
+  public record FrontLineResponse(String label, String text, boolean warning)
       implements JsonResponse {}
 
   /** The progress of PDF generation. */
@@ -96,12 +102,47 @@ public record PackResponse(
                         file.parts(),
                         file.percent(),
                         file.failure().map(PackFailure::message))),
-        view.cover().frontSheet().stream().map(PackResponse::section).toList(),
+        frontSheet(view),
         view.parts().stream().map(PackResponse::part).toList());
   }
 
-  private static FrontSectionResponse section(FrontSection section) {
-    return new FrontSectionResponse(nonEmpty(section.heading()), section.lines());
+  private static List<FrontSectionResponse> frontSheet(PackView view) {
+    return Stream.concat(
+            Stream.of(section(view.cover().heading(), view.cover().passages())),
+            view.parts().stream()
+                .filter(PackView.Part::isSummary)
+                .map(part -> section(part.from(), part.passages())))
+        .filter(section -> !section.lines().isEmpty())
+        .toList();
+  }
+
+  private static FrontSectionResponse section(String heading, List<Passage> passages) {
+    return new FrontSectionResponse(
+        nonEmpty(heading), passages.stream().flatMap(PackResponse::lines).toList());
+  }
+
+  private static Stream<FrontLineResponse> lines(Passage passage) {
+    if (passage instanceof Passage.Panel panel) {
+      return panel.passages().stream().flatMap(PackResponse::lines);
+    }
+    if (passage instanceof Passage.Verdict verdict) {
+      return Stream.of(
+          new FrontLineResponse(
+              "Summary", (verdict.text() + " " + verdict.detail()).strip(), false));
+    }
+    if (!(passage instanceof Passage.Labelled labelled)) {
+      return Stream.empty();
+    }
+    return labelled.rows().stream()
+        .map(
+            row ->
+                new FrontLineResponse(
+                    row.label(),
+                    row.passages().stream()
+                            .flatMap(PlainPassages::texts)
+                            .collect(Collectors.joining("\n"))
+                        + (row.note().isEmpty() ? "" : " (" + row.note() + ")"),
+                    row.passages().stream().anyMatch(Passage.Urgent.class::isInstance)));
   }
 
   private static PackPartResponse part(PackView.Part part) {
@@ -125,7 +166,16 @@ public record PackResponse(
     for (Passage passage : part.passages()) {
       List<Integer> marks = part.place().marks();
       int to = Math.min(marks.size(), at + passage.anchorCount());
-      all.add(of(passage, marks.subList(Math.min(at, to), to)));
+      List<Integer> pages = marks.subList(Math.min(at, to), to);
+      for (Passage plain : PlainPassages.of(List.of(passage))) {
+        // Each row of a table within a labelled answer takes the page on which that starts.
+        all.add(
+            of(
+                plain,
+                plain.equals(passage) || pages.isEmpty()
+                    ? pages
+                    : Collections.nCopies(plain.anchorCount(), pages.get(0))));
+      }
       at += passage.anchorCount();
     }
     return all;

@@ -115,12 +115,16 @@ public record AnswerLayout(DeclaredMeanings meanings, RestrictedWords unsafe) {
             || answer.question().kind() == FieldKind.CHOICE);
   }
 
+  /** Whether an answer is short enough to share a row with others. */
+  public static boolean isBrief(Field question, String text) {
+    return text.length() <= LONGEST_FACT
+        && question.kind() != FieldKind.NARRATIVE
+        && question.kind() != FieldKind.GROUP;
+  }
+
   /** A fact has no margin, so it cannot be an answer that needs its source or date. */
   private boolean isFact(PaperAnswer answer, List<PaperAnswer> all) {
-    FieldKind kind = answer.question().kind();
-    return answer.text().length() <= LONGEST_FACT
-        && kind != FieldKind.NARRATIVE
-        && kind != FieldKind.GROUP
+    return isBrief(answer.question(), answer.text())
         && answer.origin() != ReviewAnswer.Origin.AGENCY
         && !isPoint(answer)
         && !isAboutThePresent(answer.question())

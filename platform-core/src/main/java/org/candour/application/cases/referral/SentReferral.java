@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.ReferralCommand;
@@ -42,6 +43,9 @@ public record SentReferral(
     Framework framework,
     List<FileView> files,
     List<Field> askedOnAcceptance) {
+  /** Follows a subject's name in the title of their part. */
+  public static final String AS_SUBJECT = ", a subject of the referral";
+
   /** The details that say who a person is. */
   private static final Set<String> WHO =
       Set.of(
@@ -55,8 +59,32 @@ public record SentReferral(
     this(referral, framework, files, List.of());
   }
 
+  /** What a part is about. */
+  public enum Topic {
+    REFERRER,
+    CASE,
+    REFERRAL,
+    SUBJECT,
+    RELATIVE
+  }
+
+  /** An answer with its question. */
+  public record Given(Field question, Value value) {
+    public String text() {
+      return question.fullText(value);
+    }
+
+    FormattedAnswer formatted() {
+      return new FormattedAnswer(question.label(), text());
+    }
+  }
+
   /** The answers under one heading. */
-  public record Part(String title, List<FormattedAnswer> answers) {}
+  public record Part(String title, Topic topic, List<Given> given) {
+    public List<FormattedAnswer> answers() {
+      return given.stream().map(Given::formatted).toList();
+    }
+  }
 
   public List<Map<String, Value>> relatives() {
     return referral.family().map(ReferralCommand.ReferredFamily::relatives).orElse(List.of());
@@ -85,7 +113,11 @@ public record SentReferral(
   /** Returns every answer under the numbered headings that notes and the API use. */
   public List<Part> parts() {
     List<Part> parts = general(referral.facts(), referral.answers(), questions());
-    parts.add(part("More about the person", FamilyFields.ofSubject(), people().get(0).details()));
+    parts.add(
+        new Part(
+            "More about the person",
+            Topic.SUBJECT,
+            all(FamilyFields.ofSubject(), people().get(0).details())));
     for (int index = 0; index < relatives().size(); index++) {
       parts.add(relative(index));
     }
@@ -123,7 +155,7 @@ public record SentReferral(
     Map<String, Value> asked = new HashMap<>(referral.answers());
     asked.entrySet().removeAll(referral.facts().entrySet());
     SubjectFields fields = new SubjectFields(framework);
-    List<FormattedAnswer> aboutFirst =
+    List<Given> aboutFirst =
         subjects().isEmpty()
             ? List.of()
             : take(questions().stream().filter(field -> fields.isOwn(field.id())).toList(), asked);
@@ -137,25 +169,19 @@ public record SentReferral(
         people().stream().sorted(Comparator.comparing(each -> each.facts().isEmpty())).toList()) {
       boolean first = person.position() == 0;
       String title =
-          names.get(person.position()).label()
-              + (person.facts().isPresent() ? ", a subject of the referral" : "");
+          names.get(person.position()).label() + (person.facts().isPresent() ? AS_SUBJECT : "");
       Map<String, Value> details = new HashMap<>(person.details());
       details.keySet().removeIf(id -> !withDetails && !WHO.contains(id));
-      List<FormattedAnswer> answers =
-          new ArrayList<>(
-              part(
-                      title,
-                      first ? FamilyFields.ofSubject() : FamilyFields.ofRelative(names),
-                      details)
-                  .answers());
+      List<Given> answers =
+          all(first ? FamilyFields.ofSubject() : FamilyFields.ofRelative(names), details);
       Map<String, Value> facts = new HashMap<>(first ? own : person.facts().orElse(Map.of()));
       facts.keySet().removeIf(id -> !withDetails && framework.meanings().of(id).locatesSubject());
-      answers.addAll(
-          first ? 0 : answers.size(), part(title, framework.facts().values(), facts).answers());
+      answers.addAll(first ? 0 : answers.size(), all(framework.facts().values(), facts));
       if (first) {
         answers.addAll(aboutFirst);
       }
-      parts.add(new Part(title, answers));
+      parts.add(
+          new Part(title, person.facts().isPresent() ? Topic.SUBJECT : Topic.RELATIVE, answers));
     }
     return answered(parts);
   }
@@ -193,10 +219,13 @@ public record SentReferral(
     Map<String, Value> given = new HashMap<>(referral.facts());
     given.putAll(referral.answers());
     return take(
-        Stream.concat(questions().stream(), framework.facts().values().stream())
-            .filter(wanted)
-            .toList(),
-        given);
+            Stream.concat(questions().stream(), framework.facts().values().stream())
+                .filter(wanted)
+                .toList(),
+            given)
+        .stream()
+        .map(Given::formatted)
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
   private List<Field> questions() {
@@ -209,24 +238,23 @@ public record SentReferral(
   }
 
   private static List<Part> answered(List<Part> parts) {
-    return parts.stream().filter(part -> !part.answers().isEmpty()).toList();
+    return parts.stream().filter(part -> !part.given().isEmpty()).toList();
   }
 
   private List<Part> general(
       Map<String, Value> facts, Map<String, Value> given, List<Field> questions) {
     Map<String, Value> answers = new HashMap<>(given);
-    List<FormattedAnswer> referrer = new ArrayList<>();
+    List<Given> referrer = new ArrayList<>();
     referrer.add(
-        new FormattedAnswer(
-            "Agency", Referrer.agencyName(framework.register(), referral.agency())));
+        text("agency", "Agency", Referrer.agencyName(framework.register(), referral.agency())));
     referrer.addAll(take(Referrer.FIELDS, answers));
     // A question that is also a case detail was asked once.
     answers.entrySet().removeAll(referral.facts().entrySet());
 
     List<Part> parts = new ArrayList<>();
-    parts.add(new Part("Referrer", referrer));
-    parts.add(part("Case details", framework.facts().values(), facts));
-    parts.add(part("The referral", questions, answers));
+    parts.add(new Part("Referrer", Topic.REFERRER, referrer));
+    parts.add(new Part("Case details", Topic.CASE, all(framework.facts().values(), facts)));
+    parts.add(new Part("The referral", Topic.REFERRAL, all(questions, answers)));
     return parts;
   }
 
@@ -259,35 +287,37 @@ public record SentReferral(
 
   private Part relative(int index) {
     String title = "Person " + (index + 1);
-    Part details =
-        part(
-            title,
+    List<Given> answers =
+        all(
             FamilyFields.ofRelative(ReferredPerson.options(relatives().size())),
             relatives().get(index));
     Map<String, Value> facts = subjects().get(index);
     if (facts == null) {
-      return details;
+      return new Part(title, Topic.RELATIVE, answers);
     }
-    List<FormattedAnswer> answers = new ArrayList<>(details.answers());
-    answers.addAll(part(title, framework.facts().values(), facts).answers());
-    return new Part(title + ", also a subject", answers);
+    answers.addAll(all(framework.facts().values(), facts));
+    return new Part(title + ", also a subject", Topic.SUBJECT, answers);
   }
 
-  private static Part part(String title, Collection<Field> fields, Map<String, Value> values) {
+  /** Returns the answers to these fields, then any to a question that is no longer known. */
+  private static List<Given> all(Collection<Field> fields, Map<String, Value> values) {
     Map<String, Value> remaining = new TreeMap<>(values);
-    List<FormattedAnswer> answers = take(fields, remaining);
-    remaining.forEach(
-        (id, value) -> answers.add(new FormattedAnswer(Sentence.ofId(id), value.displayText())));
-    return new Part(title, answers);
+    List<Given> answers = take(fields, remaining);
+    remaining.forEach((id, value) -> answers.add(text(id, Sentence.ofId(id), value.displayText())));
+    return answers;
   }
 
-  /** Formats the answers to these fields, and removes them from the map. */
-  private static List<FormattedAnswer> take(Collection<Field> fields, Map<String, Value> values) {
-    List<FormattedAnswer> answers = new ArrayList<>();
+  private static Given text(String id, String label, String text) {
+    return new Given(Field.ofPersonal(id, label, FieldKind.TEXT), new Value.Text(text));
+  }
+
+  /** Returns the answers to these fields, and removes them from the map. */
+  private static List<Given> take(Collection<Field> fields, Map<String, Value> values) {
+    List<Given> answers = new ArrayList<>();
     for (Field field : fields) {
       Value value = values.remove(field.id());
       if (value != null) {
-        answers.add(new FormattedAnswer(field.label(), field.fullText(value)));
+        answers.add(new Given(field, value));
       }
     }
     return answers;

@@ -31,7 +31,7 @@ record ChronologyTable(List<String> heads, List<Line> lines) {
   /** One entry, with its date if known. */
   record Line(Optional<LocalDate> day, String agency, List<String> cells) {}
 
-  Passage table(String name, RestrictedWords unsafe) {
+  Passage.Table table(String name, RestrictedWords unsafe) {
     Map<LocalDate, Set<String>> agenciesByDay = new HashMap<>();
     lines.forEach(
         line ->

@@ -3,18 +3,17 @@ package org.candour.application.meetings.packs;
 import static org.candour.application.meetings.packs.ChronologyTable.with;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.application.cases.papers.PaperChronology;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.TableLayout;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -37,9 +36,6 @@ import org.candour.engine.validation.KnownEntry;
 record MergedChronology(PackReviewSnapshot of) {
   private static final String NAME = "Merged chronology";
   private static final String AGENCY = "Agency";
-
-  /** One entry in an agency's chronology. */
-  private record AgencyEntry(String agency, Map<String, Value> entry) {}
 
   Stream<PackedPart> all() {
     return Stream.concat(
@@ -75,7 +71,13 @@ record MergedChronology(PackReviewSnapshot of) {
     return PaperEngine.mergedRows(
             activeEntries, of.review(), paper.paper(), of.made(), of.view().seenSubjects())
         .filter(merged -> !merged.lines().isEmpty())
-        .map(merged -> part(paper.paper().id(), paper.paper().name(), from, lines(merged)));
+        .map(
+            merged ->
+                part(
+                    paper.paper().id(),
+                    paper.paper().name(),
+                    from,
+                    lines(merged).table(paper.paper().name(), of.unsafe())));
   }
 
   private ChronologyTable lines(MergedTable merged) {
@@ -93,8 +95,7 @@ record MergedChronology(PackReviewSnapshot of) {
   }
 
   private Optional<PackedPart> chronology() {
-    Map<String, String> columns = new LinkedHashMap<>();
-    List<AgencyEntry> entries = new ArrayList<>();
+    List<ChronologyEvent> entries = new ArrayList<>();
     Set<Long> from = new TreeSet<>();
     RestrictedContent restricted = RestrictedContent.in(of.view().history());
     for (KnownEntry known : Journal.of(of.view().history()).asOf(of.made()).known()) {
@@ -103,26 +104,20 @@ record MergedChronology(PackReviewSnapshot of) {
           && done.review().equals(of.review().review())) {
         for (Field field : chronologies(done.step())) {
           from.add(known.sequence());
-          field.parts().forEach(part -> columns.put(part.field().id(), part.field().label()));
+
           if (!of.takenBack().contains(known.sequence())) {
             entries.addAll(entries(done, field, restricted.covers(known.sequence(), field.id())));
           }
         }
       }
     }
-    entries.sort(Comparator.comparing(AgencyEntry::entry, Chronology.IN_ORDER));
-    List<String> ids = List.copyOf(columns.keySet());
-    int at = ids.indexOf(Chronology.DAY) + 1;
-    return entries.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            part(
-                "chronology",
-                NAME,
-                from,
-                new ChronologyTable(
-                    with(List.copyOf(columns.values()), at, AGENCY),
-                    entries.stream().map(agencyEntry -> line(agencyEntry, ids, at)).toList())));
+    if (entries.isEmpty()) {
+      return Optional.empty();
+    }
+    Passage.Table table =
+        new PaperChronology(of.subjects(), of.view().seenSubjects(), of.unsafe())
+            .withNotes(NAME, entries);
+    return Optional.of(part("chronology", NAME, from, table).as(PackedPart.Kind.CHRONOLOGY));
   }
 
   private List<Field> chronologies(String step) {
@@ -132,39 +127,29 @@ record MergedChronology(PackReviewSnapshot of) {
         .toList();
   }
 
-  private List<AgencyEntry> entries(StepDone done, Field field, boolean restricted) {
+  private List<ChronologyEvent> entries(StepDone done, Field field, boolean restricted) {
     String agency =
         done.agency().map(of::agency).orElse("") + (restricted ? RestrictedContent.LABEL : "");
     return Optional.ofNullable(done.answers().get(field.id())).map(Value::open).stream()
         .filter(Value.Rows.class::isInstance)
         .flatMap(rows -> ((Value.Rows) rows).rows().stream())
-        .map(of.view().seenSubjects()::worded)
-        .map(entry -> new AgencyEntry(agency, entry))
+        .map(entry -> new ChronologyEvent(done.agency().orElse(""), agency, field, entry))
         .toList();
   }
 
-  private static ChronologyTable.Line line(AgencyEntry agencyEntry, List<String> columns, int at) {
-    List<String> cells =
-        columns.stream()
-            .map(
-                id ->
-                    Optional.ofNullable(agencyEntry.entry().get(id))
-                        .map(Value::displayText)
-                        .orElse(""))
-            .toList();
-    return new ChronologyTable.Line(
-        Chronology.day(agencyEntry.entry()),
-        agencyEntry.agency(),
-        with(cells, at, agencyEntry.agency()));
-  }
-
-  private PackedPart part(String id, String name, Set<Long> from, ChronologyTable lines) {
-    List<Passage> passages = List.of(lines.table(name, of.unsafe()));
+  /** Readers may know different things of the subjects, which the bold rows and the heads show. */
+  private PackedPart part(String id, String name, Set<Long> from, Passage.Table table) {
+    Stream<List<String>> ofSubjects =
+        table.layout().rows().stream()
+            .filter(row -> row.cells().get(0).isBold())
+            .map(TableLayout.Row::texts);
     return of.part(
         "paper/" + of.review().review() + "/" + id + "/" + of.lastChange(from),
         name,
         "From all agencies, earliest first",
-        of.omitted(from),
-        passages);
+        of.omitted(from)
+            + PackedPart.compiled(
+                List.of(new Passage.Table("", table.heads(), ofSubjects.toList()))),
+        List.of(table));
   }
 }

@@ -3,30 +3,32 @@ package org.candour.application.meetings.packs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.document.write.pdf.FrontSection;
-import org.candour.document.write.pdf.FrontSection.Line;
+import org.candour.document.write.pdf.Booklet.Place;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.Passage.Labelled.Row;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 
 /**
- * The start of a pack, in both the web page and the PDF. The title has no personal name, because it
- * also names the page and the file.
+ * Page 1 of a pack, in both the web page and the PDF. It names no subject.
  *
+ * @param title names the web page and the file
  * @param number the label that precedes each page number
- * @param passages the handling instructions, or the whole cover of a pack that has no front sheet
+ * @param heading the group that meets, or the kind of review
  */
 public record PackCover(
     String title,
     String marking,
     String number,
-    List<Passage> passages,
-    List<FrontSection> frontSheet) {
+    String heading,
+    String subtitle,
+    List<Passage> passages) {
+
   /** The protective marking on all case papers. */
   private static final String MARKING = "OFFICIAL-SENSITIVE";
 
   public PackCover {
     passages = List.copyOf(passages);
-    frontSheet = List.copyOf(frontSheet);
   }
 
   /** Returns the name of a pack, counting from 1. */
@@ -34,44 +36,80 @@ public record PackCover(
     return number == 1 ? "The pack" : "Late papers " + (number - 1);
   }
 
-  /** Returns the cover, which has a front sheet once the pack is laid out. */
-  static PackCover of(PackContent content, PackRow pack, String by, Optional<PackLayout> layout) {
+  /** Returns the titles alone, for a pack that has no pages yet. */
+  static PackCover of(PackContent content, PackRow pack) {
     boolean first = pack.number() == 1;
-    boolean coverOnly = layout.filter(laidOut -> !laidOut.hasFrontSheet()).isPresent();
-    String partnership = content.caller().framework().name();
-    String created = LondonTime.format(pack.made()) + ", by " + by;
-    List<Passage> passages = new ArrayList<>();
-    List<FrontSection> sheet = new ArrayList<>();
-    if (coverOnly) {
-      passages.add(new Passage.Answer("Partnership", partnership));
-      passages.addAll(content.about());
-      passages.add(new Passage.Answer("Created", created));
-    } else {
-      List<Line> lines =
-          List.of(
-              new Line("Partnership", partnership),
-              new Line(
-                  "Version",
-                  (first ? "First pack" : name(pack.number())) + ", created " + created));
-      sheet.add(new FrontSection("", false, lines));
-      layout.ifPresent(laidOut -> sheet.addAll(content.frontSheet().sections(laidOut)));
-    }
-    if (!first) {
-      passages.add(
-          new Passage.Answer(
-              "Late papers",
-              "These papers were added or corrected after the last pack was created. They have their own page numbers."));
-    }
-    passages.add(
-        new Passage.Answer(
-            "Handling",
-            "Do not forward this pack. Papers that you do not have access to are left blank in your copy."
-                + " If you use a screen reader, read the pack online, where you can open the attachments."));
+    String papers = first ? "papers" : "late papers";
     return new PackCover(
         (first ? "Pack" : name(pack.number())) + " for " + content.title(),
         MARKING,
         first ? "Page" : name(pack.number()) + ", page",
-        passages,
-        sheet);
+        content
+            .meeting()
+            .map(PackMeeting::group)
+            .orElseGet(() -> content.reviews().get(0).typeName()),
+        content
+            .meeting()
+            .map(
+                meeting ->
+                    "Agenda and " + papers + " for " + meeting.weekday() + " " + meeting.day())
+            .orElseGet(
+                () -> Sentence.capitalise(papers) + " for " + content.reviews().get(0).reference()),
+        List.of());
+  }
+
+  /**
+   * Returns the whole page.
+   *
+   * @param repaged whether the pack had other page numbers in an earlier release
+   */
+  static PackCover of(
+      PackParts papers, List<Place> places, PackRow pack, String by, boolean repaged) {
+    Optional<PackMeeting> meeting = papers.content().meeting();
+    List<Passage> passages = new ArrayList<>();
+    meeting.map(PackCover::panel).ifPresent(passages::add);
+    if (repaged) {
+      passages.add(
+          new Passage.RunIn(
+              "This pack has been given new page numbers. ",
+              "Its papers are the same, but an earlier copy has them on other pages."));
+    }
+    Passage.Table agenda = new PackAgenda(papers, places).table();
+    passages.add(new Passage.Heading(agenda.name()));
+    passages.add(agenda);
+    if (meeting.isPresent() && !meeting.get().invited().isEmpty()) {
+      passages.add(new Passage.Heading("Invited"));
+      passages.add(new Passage.Labelled(meeting.get().invited()));
+    }
+    passages.add(new Passage.ClosingNote(new Passage.RunIn("", closing(pack, by))));
+    PackCover titles = of(papers.content(), pack);
+    return new PackCover(
+        titles.title, MARKING, titles.number, titles.heading, titles.subtitle, passages);
+  }
+
+  private static Passage panel(PackMeeting meeting) {
+    List<Row> rows = new ArrayList<>(meeting.arrangements());
+    List<Passage> decisions =
+        meeting.items().stream()
+            .filter(item -> !item.toDecide().isEmpty())
+            .<Passage>map(
+                item -> new Passage.RunIn("Item " + item.number() + ". " + item.toDecide(), ""))
+            .toList();
+    if (!decisions.isEmpty()) {
+      rows.add(new Row("To decide", true, "", decisions));
+    }
+    return Passage.Panel.of(rows);
+  }
+
+  private static String closing(PackRow pack, String by) {
+    String late =
+        " Its papers were added or corrected after the last pack, and have their own page numbers.";
+    return Sentence.capitalise(by)
+        + " created this pack on "
+        + LondonTime.format(LondonTime.dayOf(pack.made()))
+        + "."
+        + (pack.number() == 1 ? "" : late)
+        + " Do not forward it. Papers that you do not have access to are left blank in your copy."
+        + " If you use a screen reader, read the pack online, where you can open the attachments.";
   }
 }

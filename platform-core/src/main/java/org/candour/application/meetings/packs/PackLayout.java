@@ -3,6 +3,7 @@ package org.candour.application.meetings.packs;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -21,10 +22,24 @@ import org.candour.proof.ByteString;
  * their content.
  *
  * @param pages the total number of pages
- * @param hasFrontSheet false for a pack that was created when packs had only a cover
+ * @param number 1 for a pack that release 1.2.0 or an earlier one laid out
+ * @param meanings the version of the policy whose meanings its sentences use
+ * @param repaged whether it replaced a layout with an earlier number
  */
-record PackLayout(int pages, List<Slot> slots, boolean hasFrontSheet) {
-  /** The position of the remarks in a line. Only packs with a front sheet have that field. */
+record PackLayout(int pages, List<Slot> slots, int number, int meanings, boolean repaged) {
+
+  /** Raise this whenever the same papers would fall on other pages. */
+  static final int CURRENT = 2;
+
+  /**
+   * Starts the last line, whose numbers are the layout's own and then each part's height. Earlier
+   * releases take it for a paper with no pages that the reader may not see, and leave it out.
+   */
+  private static final String DETAILS = "layout 0 0 - ";
+
+  private static final int FIRST_HEIGHT = 3;
+
+  /** The position of the remarks in a line, which the earliest packs lack. */
   private static final int REMARKS = 5;
 
   /** Any further fields are notes, which earlier releases ignore. */
@@ -47,28 +62,35 @@ record PackLayout(int pages, List<Slot> slots, boolean hasFrontSheet) {
         - 1;
   }
 
-  /** Whether the next part starts on this one's page. */
-  boolean runsOn(Slot slot) {
-    int next = slots.indexOf(slot) + 1;
-    return slot.place().pages() > 0
-        && next < slots.size()
-        && slots.get(next).place().first() == slot.place().first();
+  boolean isCurrent() {
+    return number >= CURRENT;
   }
 
-  static PackLayout of(List<PackedPart> parts, Printed printed) {
+  List<Place> places() {
+    return slots.stream().map(Slot::place).toList();
+  }
+
+  static PackLayout of(List<String> keys, Printed printed, int meanings, boolean repaged) {
     return new PackLayout(
         printed.pages(),
-        IntStream.range(0, parts.size())
-            .mapToObj(i -> new Slot(parts.get(i).key(), printed.places().get(i)))
+        IntStream.range(0, keys.size())
+            .mapToObj(i -> new Slot(keys.get(i), printed.places().get(i)))
             .toList(),
-        true);
+        CURRENT,
+        meanings,
+        repaged);
   }
 
   /** Serialises the layout, one line per part. */
   ByteString serialise() {
-    return ByteString.utf8(
-        Stream.concat(Stream.of(Integer.toString(pages)), slots.stream().map(PackLayout::line))
-            .collect(Collectors.joining("\n")));
+    List<String> lines = new ArrayList<>(List.of(Integer.toString(pages)));
+    slots.forEach(slot -> lines.add(line(slot)));
+    lines.add(
+        Stream.concat(
+                Stream.of(number, meanings, repaged ? 1 : 0), places().stream().map(Place::height))
+            .map(String::valueOf)
+            .collect(Collectors.joining(",", DETAILS, " ")));
+    return ByteString.utf8(String.join("\n", lines));
   }
 
   private static String line(Slot slot) {
@@ -91,11 +113,25 @@ record PackLayout(int pages, List<Slot> slots, boolean hasFrontSheet) {
   }
 
   static PackLayout read(ByteString written) {
-    String[] lines = written.utf8().split("\n", -1);
+    List<String> lines = written.utf8().lines().toList();
+    int pages = Integer.parseInt(lines.get(0));
+    List<Slot> slots = lines.stream().skip(1).map(PackLayout::slot).toList();
+    if (!lines.get(lines.size() - 1).startsWith(DETAILS)) {
+      return new PackLayout(pages, slots, 1, 0, false);
+    }
+    List<Integer> details = slots.get(slots.size() - 1).place().marks();
     return new PackLayout(
-        Integer.parseInt(lines[0]),
-        Arrays.stream(lines).skip(1).map(PackLayout::slot).toList(),
-        lines.length > 1 && lines[1].split(" ", -1).length > REMARKS);
+        pages,
+        IntStream.range(0, slots.size() - 1)
+            .mapToObj(
+                i ->
+                    new Slot(
+                        slots.get(i).key(),
+                        slots.get(i).place().withHeight(details.get(FIRST_HEIGHT + i))))
+            .toList(),
+        details.get(0),
+        details.get(1),
+        details.get(2) == 1);
   }
 
   private static Slot slot(String line) {

@@ -2,17 +2,19 @@ package org.candour.application.meetings.packs;
 
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.cases.files.StoredFileService;
 import org.candour.application.common.cdi.SingletonBean;
@@ -25,15 +27,15 @@ import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.Store;
 import org.candour.application.meetings.packs.PackCopyRow.State;
+import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.document.worker.WorkerUnavailableException;
 import org.candour.document.write.convert.OfficeConverter;
 import org.candour.document.write.pdf.Booklet;
-import org.candour.document.write.pdf.Booklet.Body;
 import org.candour.document.write.pdf.Booklet.Printed;
+import org.candour.document.write.pdf.Letterhead;
 import org.candour.document.write.pdf.PdfPrinter;
-import org.candour.document.write.pdf.Remark;
-import org.candour.document.write.pdf.SharedPages;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 
 /**
  * Builds the PDFs of packs in the background. Partnerships take turns, one PDF each, and a lease
@@ -176,36 +178,35 @@ public class PackPdfGenerator {
   private PackCopyRow generate(
       PartnershipId partnership, PackRow pack, PackCopyRow asked, String worker)
       throws IOException {
-    Optional<Found> found =
-        queries.find(new TenantUser(partnership, asked.person()), request -> found(request, pack));
+    Optional<Found> found = find(partnership, asked.person(), pack);
     if (found.isEmpty()) {
       return asked.failed(PackFailure.NO_ACCESS);
     }
-    PackContent content = found.get().content();
     Optional<PackLayout> before = pack.layout().map(PackLayout::read);
-    List<PackedPart> parts = before.isPresent() ? List.of() : newParts(partnership, pack, content);
-    if (PackLimits.excess(parts).isPresent()) { // an earlier release accepted the request
-      return asked.failed(PackFailure.TOO_LARGE);
+    if (before.isPresent() && !before.get().isCurrent()) {
+      repage(
+          partnership,
+          pack,
+          before.get(),
+          found.get(),
+          reporter(partnership, asked, before.get().slots().size(), worker));
+      return generate(partnership, reload(partnership, pack), asked, worker);
     }
-    Function<List<Booklet.Place>, PackCover> cover =
-        places ->
-            PackCover.of(
-                content,
-                pack,
-                found.get().creator(),
-                before.or(() -> Optional.of(PackLayout.of(parts, new Printed(0, places)))));
-    PackCover heading = PackCover.of(content, pack, found.get().creator(), before);
-    Booklet booklet =
-        new Booklet(
-            heading.title(),
-            heading.passages(),
-            heading.marking(),
-            heading.number(),
-            before.map(PackLayout::frontPages).orElse(0),
-            before
-                .map(layout -> withExistingLayout(partnership, layout, content))
-                .orElseGet(() -> withNewLayout(partnership, parts)),
-            cover.andThen(PackCover::frontSheet));
+    PackContent content = found.get().content();
+    PackParts papers =
+        before
+            .map(layout -> PackParts.of(content, layout))
+            .orElseGet(() -> newPapers(partnership, pack, content));
+    if (before.isEmpty()
+        && PackLimits.excess(
+                papers.visible().values().stream()
+                    .filter(part -> !PackedPart.isDerived(part.key()))
+                    .toList())
+            .isPresent()) {
+      return asked.failed(PackFailure.TOO_LARGE); // an earlier release accepted the request
+    }
+    PackBooklet builder = booklet(partnership, pack, found.get(), papers);
+    Booklet booklet = before.map(builder::on).orElseGet(() -> builder.onNewPages(Optional.empty()));
     Consumer<PdfPrinter.Progress> progress =
         reporter(partnership, asked, booklet.parts().size(), worker);
     progress.accept(new PdfPrinter.Progress(0, 0));
@@ -215,106 +216,99 @@ public class PackPdfGenerator {
             partnership,
             queries.now(),
             out -> printed.add(PrinterHolder.PRINTER.print(booklet, converter, out, progress)));
-    PackLayout layout = before.orElseGet(() -> PackLayout.of(parts, printed.get(0)));
-    if (before.isEmpty()
-        && !store.inTransactionWithRetry(
-            tx ->
-                tx.repository(PackRepository.class)
-                    .saveLayout(partnership, pack, layout.serialise()))) {
+    PackLayout layout =
+        before.orElseGet(
+            () -> PackLayout.of(papers.keys(), printed.get(0), content.meanings(), false));
+    if (before.isEmpty() && !saveLayout(partnership, pack, layout)) {
       // another node fixed the page numbers first, or the pack has been restarted
       files.remove(partnership, file);
       return generate(partnership, reload(partnership, pack), asked, worker);
     }
-    return asked.made(content.audienceKey(layout), booklet.parts().size(), file);
+    return asked.made(
+        PackParts.of(content, layout).audienceKey(layout), booklet.parts().size(), file);
   }
 
-  private record Found(PackContent content, String creator) {}
+  /**
+   * Gives a pack from an earlier release its new pages. They are measured for its creator, as the
+   * old ones were, unless the requester can now read more of it.
+   */
+  private void repage(
+      PartnershipId partnership,
+      PackRow pack,
+      PackLayout old,
+      Found requester,
+      Consumer<PdfPrinter.Progress> progress)
+      throws IOException {
+    Function<Found, PackParts> papers = found -> PackParts.rearranged(found.content(), old);
+    Found reader =
+        find(partnership, pack.person(), pack)
+            .filter(
+                creator ->
+                    papers.apply(creator).visible().size()
+                        >= papers.apply(requester).visible().size())
+            .orElse(requester);
+    PackParts arranged = papers.apply(reader);
+    Printed printed =
+        PrinterHolder.PRINTER.print(
+            booklet(partnership, pack, reader, arranged).onNewPages(Optional.of(old)),
+            converter,
+            OutputStream.nullOutputStream(),
+            progress);
+    saveLayout(
+        partnership,
+        pack,
+        PackLayout.of(arranged.keys(), printed, reader.content().meanings(), true));
+  }
+
+  private boolean saveLayout(PartnershipId partnership, PackRow pack, PackLayout layout) {
+    return store.inTransactionWithRetry(
+        tx ->
+            tx.repository(PackRepository.class).saveLayout(partnership, pack, layout.serialise()));
+  }
+
+  private PackBooklet booklet(
+      PartnershipId partnership, PackRow pack, Found found, PackParts papers) {
+    return new PackBooklet(
+        papers,
+        pack,
+        found.creator(),
+        found.letterhead(),
+        file -> files.content(partnership, file.id(), file.file().length()));
+  }
+
+  private record Found(PackContent content, String creator, Letterhead letterhead) {}
+
+  private Optional<Found> find(PartnershipId partnership, PersonId person, PackRow pack) {
+    return queries.find(new TenantUser(partnership, person), request -> found(request, pack));
+  }
 
   private static Optional<Found> found(RequestContext request, PackRow pack) {
     String reference = request.caseById(pack.subject()).map(CaseRow::reference).orElse("");
-    return PackContent.of(request, PackTarget.of(pack, reference), pack.made())
+    return PackContent.of(request, PackTarget.of(pack, reference), pack)
         .map(
             content -> {
-              content.frontSheet().load();
-              return new Found(content, PackViewBuilder.creatorName(request, pack));
+              content.load();
+              return new Found(
+                  content,
+                  PackViewBuilder.creatorName(request, pack),
+                  LetterheadService.printed(request));
             });
   }
 
-  private List<PackedPart> newParts(PartnershipId partnership, PackRow pack, PackContent content) {
-    return PackPreparer.newParts(
-        content,
+  private PackParts newPapers(PartnershipId partnership, PackRow pack, PackContent content) {
+    List<PackRow> packs =
         store.inTransactionWithRetry(
             tx ->
-                tx.repository(PackRepository.class).of(partnership, pack.subject(), pack.about())));
-  }
-
-  private List<Booklet.Part> withNewLayout(PartnershipId partnership, List<PackedPart> parts) {
-    return SharedPages.in(
-        parts.stream()
-            .map(
-                part ->
-                    part.use() == PackedPart.Use.LINKED
-                        ? unprinted(part, Booklet.UnprintableReason.TRANSCRIBED)
-                        : part(partnership, part, 0, true))
-            .toList());
-  }
-
-  /** Lays the parts out on their existing pages. A file that is not printed has no pages. */
-  private List<Booklet.Part> withExistingLayout(
-      PartnershipId partnership, PackLayout layout, PackContent content) {
-    Map<String, PackedPart> visibleParts = content.byKey();
-    return layout.slots().stream()
-        .filter(slot -> slot.place().pages() > 0 || visibleParts.containsKey(slot.key()))
-        .map(
-            slot ->
-                Optional.ofNullable(visibleParts.get(slot.key()))
-                    .map(part -> withExistingLayout(partnership, part, slot.place()))
-                    .orElseGet(() -> withheldPart(slot.place().pages()))
-                    .runningOn(layout.runsOn(slot)))
-        .toList();
-  }
-
-  /** A file that was left out stays out, even if a smaller copy would have room for it. */
-  private Booklet.Part withExistingLayout(
-      PartnershipId partnership, PackedPart part, Booklet.Place place) {
-    return place
-        .unfit()
-        .map(why -> unprinted(part, why))
-        .orElseGet(
-            () ->
-                part(
-                    partnership,
-                    part,
-                    place.pages(),
-                    !place.remarks().contains(Remark.SIMPLIFIED)));
-  }
-
-  private Booklet.Part part(
-      PartnershipId partnership, PackedPart part, int pages, boolean convert) {
-    Body body =
-        part.file()
-            .<Body>map(
-                file ->
-                    new Body.Attached(
-                        file.file().type(),
-                        files.content(partnership, file.id(), file.file().length()),
-                        convert))
-            .orElseGet(() -> new Body.Written(part.passages()));
-    return new Booklet.Part(part.group(), part.title(), part.from(), body, pages);
-  }
-
-  private static Booklet.Part unprinted(PackedPart part, Booklet.UnprintableReason why) {
-    return new Booklet.Part(part.group(), part.title(), part.from(), new Body.Unprinted(why), 0);
-  }
-
-  private static Booklet.Part withheldPart(int pages) {
-    return new Booklet.Part(
-        "",
-        "Not in this copy",
-        "",
-        new Body.Missing(
-            "You do not have access to this paper, or it has been erased. Its pages are blank so that the page numbers match other copies."),
-        pages);
+                tx.repository(PackRepository.class).of(partnership, pack.subject(), pack.about()));
+    Set<String> passedOn =
+        packs.stream()
+            .flatMap(row -> row.layout().stream())
+            .map(PackLayout::read)
+            .flatMap(layout -> layout.slots().stream())
+            .map(PackLayout.Slot::key)
+            .collect(Collectors.toSet());
+    return PackParts.arranged(
+        content, PackPreparer.newParts(content, packs), part -> !passedOn.contains(part.key()));
   }
 
   /** Stores the progress and renews the lease, at most twice a second. */

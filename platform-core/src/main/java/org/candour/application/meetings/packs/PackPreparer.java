@@ -132,9 +132,21 @@ record PackPreparer(
 
   private boolean isCurrent(PackRow draft) {
     PackLayout layout = PackLayout.read(draft.layout().orElseThrow());
-    return draft.keys().toList().equals(pending().stream().map(PackedPart::key).toList())
-        && PackContent.of(request, target, draft.made())
-            .filter(then -> then.audienceKey(layout).equals(content.audienceKey(layout)))
+    return layout.isCurrent()
+        && layout.meanings() == content.meanings()
+        && draft
+            .keys()
+            .toList()
+            .equals(
+                PackParts.arranged(content, pending(), part -> false).keys().stream()
+                    .filter(key -> !PackedPart.isDerived(key))
+                    .toList())
+        && PackContent.of(request, target, draft)
+            .filter(
+                then ->
+                    PackParts.of(then, layout)
+                        .audienceKey(layout)
+                        .equals(PackParts.of(content, layout).audienceKey(layout)))
             .isPresent();
   }
 }

@@ -30,7 +30,10 @@ public interface PackRepository {
    */
   void restart(PartnershipId partnership, PackRow pack);
 
-  /** Stores a pack's layout. Returns false if it is already set or the pack has been restarted. */
+  /**
+   * Stores a pack's layout in place of the one in the row, if any. Returns false if it has been set
+   * or replaced since, or the pack has been restarted.
+   */
   boolean saveLayout(PartnershipId partnership, PackRow pack, ByteString layout);
 
   /** Records when a pack was sent. Returns false if it had already been sent. */

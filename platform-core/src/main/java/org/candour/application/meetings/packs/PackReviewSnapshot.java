@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.papers.PaperSubjects;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.pathway.Paper;
@@ -36,10 +37,16 @@ record PackReviewSnapshot(
     Instant made,
     Set<Long> takenBack,
     Map<Long, Long> corrected,
-    RestrictedWords unsafe) {
+    RestrictedWords unsafe,
+    PaperSubjects subjects) {
 
   static PackReviewSnapshot of(
-      CaseView view, ReviewStatus review, String heading, Instant made, RestrictedWords unsafe) {
+      CaseView view,
+      ReviewStatus review,
+      String heading,
+      Instant made,
+      RestrictedWords unsafe,
+      PaperSubjects subjects) {
     Map<Long, Long> corrected = new HashMap<>();
     view.history().stream()
         .filter(entry -> entry.effective() && !entry.metadata().recorded().isAfter(made))
@@ -59,7 +66,8 @@ record PackReviewSnapshot(
             .map(KnownEntry::sequence)
             .collect(Collectors.toSet()),
         corrected,
-        unsafe);
+        unsafe,
+        subjects);
   }
 
   List<PaperSource> sources(Paper paper) {

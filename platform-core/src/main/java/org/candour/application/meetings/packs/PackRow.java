@@ -25,11 +25,12 @@ public record PackRow(
     Optional<ByteString> layout,
     Optional<Instant> sent) {
 
-  /** Returns the keys of its parts in order, which are none while the pack is being built. */
+  /** Returns the keys of its papers in order, which are none while the pack is being built. */
   Stream<String> keys() {
     return layout.stream()
         .flatMap(laid -> PackLayout.read(laid).slots().stream())
-        .map(PackLayout.Slot::key);
+        .map(PackLayout.Slot::key)
+        .filter(key -> !PackedPart.isDerived(key));
   }
 
   /** Returns the page count, which is 0 while the pack is being built. */

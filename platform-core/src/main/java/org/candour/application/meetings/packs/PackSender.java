@@ -99,7 +99,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
             preparer.pending().stream()
                 .map(part -> new PackDispatch.Paper(part.group(), part.title()))
                 .toList(),
-            preparer.content().frontSheet().missingReturns(),
+            preparer.content().missingReturns(),
             preparer.isUpToDate()));
   }
 

@@ -106,7 +106,7 @@ public class PackService {
         row.made(),
         PackViewBuilder.creatorName(request, row),
         laid.map(PackLayout::pages).orElse(0),
-        laid.map(packLayout -> packLayout.slots().size()).orElse(0),
+        (int) row.keys().count(),
         row.sent());
   }
 
@@ -286,7 +286,7 @@ public class PackService {
   private static Optional<PackView> saveNote(PackViewBuilder views, String key, String text) {
     RequestContext request = views.request();
     Optional<PackedPart> found =
-        views.all().parts().stream()
+        views.readableParts().stream()
             .filter(part -> part.key().equals(key) && !part.caseId().isEmpty())
             .findFirst();
     if (found.isEmpty() || request.caller().closed()) {
@@ -329,7 +329,7 @@ public class PackService {
   private static Optional<PackViewBuilder> views(
       RequestContext request, PackTarget target, List<PackRow> rows, int number) {
     PackRow row = rows.get(number - 1);
-    return PackContent.of(request, target, row.made())
+    return PackContent.of(request, target, row)
         .filter(content -> content.inCase().isPresent() || !content.parts().isEmpty())
         .map(content -> new PackViewBuilder(request, target, content, row, rows.size()));
   }

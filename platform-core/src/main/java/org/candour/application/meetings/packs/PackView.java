@@ -72,5 +72,13 @@ public record PackView(
     public Part {
       passages = List.copyOf(passages);
     }
+
+    public boolean isAgenda() {
+      return key.equals(PackContent.AGENDA);
+    }
+
+    public boolean isSummary() {
+      return key.contains(PackedPart.SUMMARY);
+    }
   }
 }

@@ -31,7 +31,14 @@ record PackViewBuilder(
    * generated.
    */
   String audienceKey() {
-    return layout().map(all::audienceKey).orElse("");
+    return layout().map(layout -> PackParts.of(all, layout).audienceKey(layout)).orElse("");
+  }
+
+  /** Returns the parts that the user may read. */
+  List<PackedPart> readableParts() {
+    return layout()
+        .map(layout -> List.copyOf(PackParts.of(all, layout).visible().values()))
+        .orElse(List.of());
   }
 
   private Optional<PackCopyRow> copy() {
@@ -59,7 +66,8 @@ record PackViewBuilder(
         .filter(part -> shown.contains(part.key()) && !part.caseId().isEmpty())
         .forEach(part -> cases.add(part.caseId()));
     cases.forEach(id -> request.logPaper(name(), id));
-    if (of instanceof PackTarget.OfMeeting meeting && shown.contains(PackContent.AGENDA)) {
+    if (of instanceof PackTarget.OfMeeting meeting
+        && all.passedOn().stream().map(PackedPart::key).anyMatch(shown::contains)) {
       new BusinessViewBuilder(request).logHandovers(meeting.body(), meeting.meeting());
     }
     return view;
@@ -67,7 +75,7 @@ record PackViewBuilder(
 
   /** Returns the name of the pack's creator. */
   static String creatorName(RequestContext request, PackRow pack) {
-    return PersonNames.nameOf(request.data().names(), pack.person(), "a former user");
+    return PersonNames.nameOf(request.data().namesAt(pack.made()), pack.person(), "a former user");
   }
 
   private String name() {
@@ -76,6 +84,19 @@ record PackViewBuilder(
 
   PackView view() {
     Optional<PackLayout> laid = layout();
+    Optional<PackParts> papers = laid.map(this::papers);
+    List<Place> places = papers.map(found -> places(found, laid.orElseThrow())).orElse(List.of());
+    PackCover cover =
+        papers
+            .map(
+                found ->
+                    PackCover.of(
+                        found,
+                        places,
+                        row,
+                        creatorName(request, row),
+                        laid.orElseThrow().repaged()))
+            .orElseGet(() -> PackCover.of(all, row));
     return new PackView(
         request.caller(),
         of,
@@ -84,9 +105,9 @@ record PackViewBuilder(
         row.number(),
         last,
         row.made(),
-        PackCover.of(all, row, creatorName(request, row), laid),
+        cover,
         laid.map(PackLayout::pages).orElse(0),
-        laid.map(this::parts).orElse(List.of()),
+        papers.map(found -> parts(found, places)).orElse(List.of()),
         copy()
             .map(
                 copy ->
@@ -94,24 +115,57 @@ record PackViewBuilder(
                         copy.state(), copy.done(), copy.parts(), copy.percent(), copy.failure())));
   }
 
-  private List<Part> parts(PackLayout layout) {
-    Map<String, PackedPart> visibleParts = all.byKey();
+  /** Until an older pack has its new pages, it is shown with its summaries and its old pages. */
+  private PackParts papers(PackLayout layout) {
+    return layout.isCurrent() ? PackParts.of(all, layout) : PackParts.rearranged(all, layout);
+  }
+
+  private static List<Place> places(PackParts papers, PackLayout layout) {
+    if (layout.isCurrent()) {
+      return layout.places();
+    }
+    Map<String, Place> old = new HashMap<>();
+    layout.slots().forEach(slot -> old.putIfAbsent(slot.key(), slot.place()));
+    return papers.keys().stream()
+        .map(key -> old.getOrDefault(key, new Place(0, 0, List.of(), Optional.empty())))
+        .map(
+            place ->
+                new Place(
+                    place.first(),
+                    place.pages(),
+                    List.of(),
+                    place.unfit(),
+                    place.remarks(),
+                    place.notes()))
+        .toList();
+  }
+
+  private List<Part> parts(PackParts papers, List<Place> places) {
     Map<String, Map<String, String>> notes = new HashMap<>();
     List<Part> parts = new ArrayList<>();
-    for (PackLayout.Slot slot : layout.slots()) {
+    for (int i = 0; i < places.size(); i++) {
+      Place place = places.get(i);
       parts.add(
-          Optional.ofNullable(visibleParts.get(slot.key()))
-              .map(part -> shown(slot, part, notes))
-              .orElseGet(() -> withheldPart(slot)));
+          papers
+              .at(i)
+              .map(
+                  part ->
+                      part.with(
+                          part.kind() == PackedPart.Kind.AGENDA
+                              ? List.of(new PackAgenda(papers, places).table())
+                              : papers.passages(part, places)))
+              .map(part -> shown(place, part, notes))
+              .orElseGet(() -> withheldPart(place)));
     }
     return parts;
   }
 
-  private Part shown(
-      PackLayout.Slot slot, PackedPart part, Map<String, Map<String, String>> notes) {
+  private Part shown(Place place, PackedPart part, Map<String, Map<String, String>> notes) {
     return new Part(
         part.key(),
-        slot.place(),
+        part.file().isEmpty() && place.pages() == 0
+            ? new Place(0, 0, List.of(), Optional.empty())
+            : place,
         true,
         part.key().contains("/paper/") && !part.isQuotable(),
         reference(part),
@@ -126,8 +180,7 @@ record PackViewBuilder(
   }
 
   /** Returns a blank part. Even the key is omitted, because it identifies a case. */
-  private static Part withheldPart(PackLayout.Slot slot) {
-    Place place = slot.place();
+  private static Part withheldPart(Place place) {
     return new Part(
         "",
         new Place(place.first(), place.pages(), place.marks(), place.unfit()),

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.proof.ByteString;
 
 /**
@@ -16,6 +18,7 @@ import org.candour.proof.ByteString;
  * @param from its author and date
  * @param variant how it differs from the unrestricted version; empty if it does not
  * @param passages its text; empty for a file
+ * @param item what it is listed under: a review, an item of business, or empty for the meeting
  */
 record PackedPart(
     String key,
@@ -26,19 +29,45 @@ record PackedPart(
     String variant,
     List<Passage> passages,
     Optional<FileView> file,
-    Use use) {
+    Use use,
+    Kind kind,
+    String item) {
+
+  /** What a part is, in the order that a review's parts are printed. */
+  enum Kind {
+    AGENDA,
+    SUMMARY,
+    REFERRAL,
+    RETURN,
+    RECORD,
+    GENOGRAM,
+    CHRONOLOGY,
+    PAPER,
+    FILE
+  }
 
   /** What a new pack does with a part. */
   enum Use {
     PRINTED,
     /** The original of a return whose answers are printed. */
     LINKED,
+    /** Another page says all that it does, as the summary does for a nil return. */
+    MENTIONED,
     /** It records that the pack was sent, or only older packs have it, so it is left out. */
     LEFT_OUT
   }
 
   /** Ends the key of a whole referral. Older packs have room only for an extract, without this. */
   static final String WHOLE = ".whole";
+
+  /** The variant of an entry that was withdrawn after the pack was created. */
+  static final String WITHDRAWN = "back";
+
+  /** In the key of a summary, between its case and its review. */
+  static final String SUMMARY = "/summary/";
+
+  /** Starts the key of what was passed on with an item of business. */
+  static final String PASSED_ON = "passed-on-";
 
   /** The start of the variant of a part whose text readers may see differently. */
   private static final String COMPILED = "compiled ";
@@ -56,7 +85,18 @@ record PackedPart(
       String variant,
       List<Passage> passages,
       Optional<FileView> file) {
-    this(key, caseId, group, title, from, variant, passages, file, Use.PRINTED);
+    this(
+        key,
+        caseId,
+        group,
+        title,
+        from,
+        variant,
+        passages,
+        file,
+        Use.PRINTED,
+        file.isPresent() ? Kind.FILE : Kind.PAPER,
+        "");
   }
 
   static String compiled(List<Passage> passages) {
@@ -64,7 +104,32 @@ record PackedPart(
   }
 
   PackedPart usedAs(Use other) {
-    return new PackedPart(key, caseId, group, title, from, variant, passages, file, other);
+    return new PackedPart(
+        key, caseId, group, title, from, variant, passages, file, other, kind, item);
+  }
+
+  PackedPart as(Kind other) {
+    return new PackedPart(
+        key, caseId, group, title, from, variant, passages, file, use, other, item);
+  }
+
+  PackedPart under(String other) {
+    return new PackedPart(
+        key, caseId, group, title, from, variant, passages, file, use, kind, other);
+  }
+
+  PackedPart with(List<Passage> other) {
+    return new PackedPart(key, caseId, group, title, from, variant, other, file, use, kind, item);
+  }
+
+  boolean isWithdrawn() {
+    return variant.equals(WITHDRAWN);
+  }
+
+  /** Whether it prints all of an answer. */
+  boolean holds(String answer) {
+    List<String> own = passages.stream().flatMap(PlainPassages::texts).toList();
+    return AnswerPassages.of(answer).stream().flatMap(PlainPassages::texts).allMatch(own::contains);
   }
 
   /** Whether a new pack needs it, after packs that have these keys. */
@@ -72,9 +137,14 @@ record PackedPart(
     return use != Use.LEFT_OUT && !packed.contains(key) && !packed.contains(key.replace(WHOLE, ""));
   }
 
-  /** Whether the front sheet may quote it, apart from any restricted answers. */
+  /** Whether the summary may quote it, apart from any restricted answers. */
   boolean isQuotable() {
     return variant.isEmpty() || variant.startsWith(COMPILED);
+  }
+
+  /** Whether a key is that of a part which a pack has because of its other parts. */
+  static boolean isDerived(String key) {
+    return key.contains(SUMMARY) || key.startsWith(PASSED_ON);
   }
 
   /** Returns the case that a part's key names; empty for a part of the meeting itself. */

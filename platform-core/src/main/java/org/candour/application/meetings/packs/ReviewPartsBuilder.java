@@ -1,5 +1,13 @@
 package org.candour.application.meetings.packs;
 
+import org.candour.domain.time.EventTime;
+import java.time.Instant;
+import java.time.LocalDate;
+import org.candour.domain.criteria.Meaning;
+import org.candour.application.cases.papers.PaperSubjects;
+import org.candour.domain.criteria.Value;
+
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,9 +18,10 @@ import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.files.FileView;
-import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.cases.returns.AnswerPassages;
+import org.candour.document.write.pdf.FittedTables;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.Passage.Labelled.Row;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.MeetingTask;
@@ -26,13 +35,14 @@ import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
 
 /**
- * Builds the parts of a pack for one review: the referral, the genogram, the answers in policy
- * order, the chronology and the files.
+ * Builds the parts of a pack for one review: the referrals, the returns in alphabetical order,
+ * other answers, the genogram, the chronology and the files.
  */
 record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
   private static final String WITHHELD =
@@ -71,22 +81,43 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
                     ? part.usedAs(PackedPart.Use.LINKED)
                     : part)
         .forEach(parts::add);
+    parts.sort(
+        Comparator.comparing(PackedPart::kind)
+            .thenComparing(
+                part -> part.kind() == PackedPart.Kind.RETURN ? agencyOf(part) : "",
+                NameComparator.UK));
     return parts;
+  }
+
+  private static String agencyOf(PackedPart part) {
+    return part.passages().get(0) instanceof Passage.Labelled rows ? rows.heading() : part.title();
   }
 
   /** Readers may see different details of the family, so the picture is its own variant. */
   private PackedPart genogram(Genogram genogram) {
     List<Passage> passages = new ArrayList<>(List.of(new Passage.Picture(genogram.drawing())));
-    if (!genogram.omissions().isEmpty()) {
-      passages.add(
-          new Passage.Answer(
-              "Not shown",
-              genogram.omissions().stream()
-                  .map(omission -> omission.member().displayName() + ": " + omission.reason())
-                  .collect(Collectors.joining("\n"))));
-    }
-    return snapshot.part(
-        "genogram", "Genogram", "", ByteString.utf8(passages.toString()).sha256().hex(), passages);
+    List<String> notes = new ArrayList<>();
+    notes.add("Ages are as at " + LondonTime.format(dayOfAges(snapshot.subjects(), snapshot.made())) + ".");
+    genogram.omissions().forEach(omission -> notes.add(omission.member().displayName() + " is not shown. " + omission.reason()));
+    passages.add(new Passage.Note(String.join(" ", notes)));
+return snapshot
+        .part(
+            "genogram",
+            "Genogram",
+            "",
+            ByteString.utf8(passages.toString()).sha256().hex(),
+            passages)
+        .as(PackedPart.Kind.GENOGRAM);
+  }
+
+  /** A genogram's ages are at the incident, as the summary's are, if there is one exact date. */
+  static LocalDate dayOfAges(PaperSubjects subjects, Instant made) {
+    List<Optional<LocalDate>> days = subjects.all().stream()
+        .map(subject -> subject.facts().dateOf(Meaning.INCIDENT_DATE).flatMap(Value::moment).map(EventTime::day)).distinct().toList();
+    // A subject who was born or died since would be drawn with the wrong age.
+    return days.stream().filter(only -> days.size() == 1).flatMap(Optional::stream)
+        .filter(day -> subjects.all().stream().noneMatch(subject -> subject.member().ageOn(day).isEmpty() || subject.member().diedOn().flatMap(Value::knownDay).filter(died -> died.first().isAfter(day)).isPresent()))
+        .findFirst().orElse(LondonTime.dayOf(made));
   }
 
   private static boolean sendsPack(Step step) {
@@ -158,67 +189,115 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
   }
 
   private Stream<PackedPart> parts(PaperSource source) {
-    return source.referral().isEmpty() || snapshot.view().assessment().matter().isPresent()
+    return source.referral().isEmpty() || isMatter()
         ? Stream.of(answered(source, false))
         : Stream.of(
             answered(source, true), answered(source, false).usedAs(PackedPart.Use.LEFT_OUT));
   }
 
-  /** Returns a referral's answers under its page's headings, without any unsafe address. */
-  private List<Passage> asSent(CaseReferral referral) {
-    List<Passage> passages = new ArrayList<>();
-    for (SentReferral.Part part : SentReferral.of(referral).partsToCirculate()) {
-      passages.add(new Passage.Heading(part.title()));
-      for (var given : part.answers()) {
-        passages.add(
-            new Passage.Answer(given.label(), snapshot.unsafe().withholdFrom(given.answer())));
-      }
-    }
-    return passages;
-  }
-
   private PackedPart answered(PaperSource source, boolean wholeReferral) {
     boolean withdrawn = snapshot.takenBack().contains(source.sequence());
+    boolean corrected = snapshot.corrected().containsKey(source.sequence());
+    String since = corrected ? ", since corrected" : "";
     List<Passage> passages = new ArrayList<>();
+    List<Row> rows = new ArrayList<>();
     if (withdrawn) {
-      passages.add(new Passage.Words("This was withdrawn after the pack was created."));
+      rows.add(remark("This was withdrawn after the pack was created."));
+    } else if (wholeReferral) {
+      source.outcome().map(Passage.Note::new).ifPresent(passages::add);
+      passages.addAll(
+          new ReferralPassages(snapshot.subjects().meanings(), snapshot.unsafe())
+              .of(source.referral().orElseThrow()));
     } else {
-      source.outcome().ifPresent(outcome -> passages.add(new Passage.Words(outcome)));
-      if (wholeReferral) {
-        passages.addAll(asSent(source.referral().orElseThrow()));
-      } else {
-        for (PaperSource.Line line : source.lines()) {
-          passages.addAll(
-              AnswerPassages.of(line.label(), snapshot.unsafe().withholdFrom(line.text())));
-        }
+      rows.addAll(answers(source));
+    }
+    boolean withheld = !withdrawn && hasWithheldAnswers(source);
+    if (withheld) {
+      rows.add(remark(WITHHELD));
+    }
+    PackedPart.Kind kind = kind(source);
+    if (!rows.isEmpty()) {
+      passages.add(
+          kind == PackedPart.Kind.REFERRAL
+              ? new Passage.Labelled(rows)
+              : new Passage.Labelled(
+                  heading(source), LondonTime.shorten(day(source)) + since, rows));
+    }
+    // The policy may hide further answers from some readers of a return that is partly withheld.
+    boolean compiled =
+        withheld
+            || source
+                .referral()
+                .filter(referral -> wholeReferral || !referral.openedReview())
+                .isPresent();
+    PackedPart part =
+        snapshot
+            .part(
+                source.sequence()
+                    + (corrected ? "." + snapshot.corrected().get(source.sequence()) : "")
+                    + (wholeReferral ? PackedPart.WHOLE : ""),
+                title(source),
+                from(source) + since,
+                withdrawn ? PackedPart.WITHDRAWN : compiled ? PackedPart.compiled(passages) : "",
+                passages)
+            .as(kind);
+    return isNilReturn(source) && source.lines().isEmpty() && !withheld
+        ? part.usedAs(PackedPart.Use.MENTIONED)
+        : part;
+  }
+
+  private PackedPart.Kind kind(PaperSource source) {
+    if (source.referral().isPresent()) {
+      return PackedPart.Kind.REFERRAL;
+    }
+    return source.agency().isPresent() && (isReturn(source) || isNilReturn(source))
+        ? PackedPart.Kind.RETURN
+        : PackedPart.Kind.RECORD;
+  }
+
+  private List<Row> answers(PaperSource source) {
+    List<Row> rows = new ArrayList<>();
+    for (PaperSource.Line line : source.lines()) {
+      // The events themselves are in the merged chronology.
+      if (line.entries().isEmpty() || source.referral().isPresent()) {
+        rows.add(
+            new Row(
+                line.label(),
+                false,
+                "",
+                FittedTables.in(AnswerPassages.of(snapshot.unsafe().withholdFrom(line.text())))));
       }
-      passages.addAll(blanksOfUpload(source));
     }
-    String variant = withdrawn ? "back" : "";
-    if (!withdrawn
-        && source
-            .referral()
-            .filter(referral -> wholeReferral || !referral.openedReview())
-            .isPresent()) {
-      variant = PackedPart.compiled(passages);
+    rows.addAll(blanksOfUpload(source));
+    if (rows.isEmpty() && !source.lines().isEmpty()) {
+      rows.add(remark("Its events are in the chronology."));
     }
-    if (!withdrawn && hasWithheldAnswers(source)) {
-      passages.add(new Passage.Words(WITHHELD));
-      // The policy may hide further answers from some of these readers.
-      variant = PackedPart.compiled(passages);
-    }
-    return snapshot.part(
-        Long.toString(source.sequence())
-            + Optional.ofNullable(snapshot.corrected().get(source.sequence()))
-                .map(at -> "." + at)
-                .orElse("")
-            + (wholeReferral ? PackedPart.WHOLE : ""),
-        title(source),
-        (isReturn(source) && !source.undated() ? receipt(source) : "")
-            + source.when()
-            + (snapshot.corrected().containsKey(source.sequence()) ? ", since corrected" : ""),
-        variant,
-        passages);
+    source
+        .outcome()
+        .filter(outcome -> rows.isEmpty() || !goesWithoutSaying(source, outcome))
+        .ifPresent(
+            outcome ->
+                rows.add(
+                    0,
+                    Row.asked(
+                        kind(source) == PackedPart.Kind.RETURN ? "Reply" : "Outcome",
+                        new Passage.Words(outcome))));
+    return rows;
+  }
+
+  /** A return's answers show that the agency chose the first reply, which is to send them. */
+  private boolean goesWithoutSaying(PaperSource source, String outcome) {
+    return isReturn(source)
+        && snapshot.review().type().step(source.step()).orElse(null) instanceof Step.Obligation duty
+        && duty.answers().stream().limit(1).anyMatch(first -> first.label().equals(outcome));
+  }
+
+  private static Row remark(String text) {
+    return Row.asked("", new Passage.Words(text));
+  }
+
+  private static String day(PaperSource source) {
+    return source.undated() ? source.when() : LondonTime.format(source.happened().day());
   }
 
   /** Returns the entries that attached a form whose answers were read into a return. */
@@ -241,7 +320,7 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
   }
 
   /** Says what an uploaded return left unanswered, or that it is all in its file. */
-  private List<Passage> blanksOfUpload(PaperSource source) {
+  private List<Row> blanksOfUpload(PaperSource source) {
     Journal journal = Journal.of(snapshot.view().history()).asOf(snapshot.made());
     if (snapshot.view().redacted().contains(source.sequence())
         || !(journal.find(source.sequence()).map(KnownEntry::event).orElse(null)
@@ -251,9 +330,9 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
     }
     Step step = snapshot.review().type().step(source.step()).orElseThrow();
     return UploadedReturn.isFileOnly(sent, step)
-        ? List.of(new Passage.Words("This return was sent as a file."))
+        ? List.of(remark("This return was sent as a file."))
         : UploadedReturn.unanswered(sent, step).stream()
-            .<Passage>map(field -> new Passage.Answer(field.label(), UploadedReturn.NOT_ANSWERED))
+            .map(field -> Row.asked(field.label(), new Passage.Words(UploadedReturn.NOT_ANSWERED)))
             .toList();
   }
 
@@ -265,18 +344,47 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             .isEmpty();
   }
 
-  /** The step is named only if the review asks for several kinds of return. */
-  private String receipt(PaperSource source) {
-    long kinds = snapshot.review().type().steps().stream().filter(this::isReturn).count();
-    return kinds > 1 ? source.stepName() + ", " : "Received ";
+  private String from(PaperSource source) {
+    if (source.referral().isPresent()) {
+      String sender = source.referral().get().from();
+      return isMatter()
+          ? "Started by " + sender + (source.undated() ? "" : " on " + day(source))
+          : "From " + sender + (source.undated() ? "" : ", received on " + day(source));
+    }
+    return (isReturn(source) && !source.undated() ? "Received " : "") + day(source);
+  }
+
+  /** A return's step is named only if the pack has several kinds. */
+  private String heading(PaperSource source) {
+    if (kind(source) != PackedPart.Kind.RETURN) {
+      return title(source);
+    }
+    long kinds =
+        Journal.of(snapshot.view().history())
+            .asOf(snapshot.made())
+            .active(ProgressEvent.StepDone.class)
+            .filter(done -> isThisReview(done.review()) && done.agency().isPresent())
+            .map(ProgressEvent.StepDone::step)
+            .distinct()
+            .filter(step -> snapshot.review().type().step(step).filter(this::isReturn).isPresent())
+            .count();
+    return snapshot.agency(source.agency().orElseThrow())
+        + (kinds > 1 ? ": " + source.stepName() : "");
+  }
+
+  private boolean isMatter() {
+    return snapshot.view().assessment().matter().isPresent();
   }
 
   private String title(PaperSource source) {
     if (source.referral().isPresent()) {
       CaseReferral referral = source.referral().get();
+      if (isMatter()) {
+        return snapshot.review().type().name();
+      }
       return referral.laterReview().isPresent()
           ? referral.title()
-          : "The referral from " + referral.from();
+          : "Referral from " + referral.from();
     }
     String name = source.stepName();
     Optional<String> agency = source.agency().map(snapshot::agency);
@@ -316,7 +424,9 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             file ->
                 snapshot.part(
                     file,
-                    file.agency().map(id -> snapshot.agency(id) + ", attached ").orElse("Attached ")
-                        + LondonTime.format(file.attached())));
+                    file.agency()
+                            .map(id -> "From " + snapshot.agency(id) + ", attached on ")
+                            .orElse("Attached on ")
+                        + LondonTime.format(LondonTime.dayOf(file.attached()))));
   }
 }

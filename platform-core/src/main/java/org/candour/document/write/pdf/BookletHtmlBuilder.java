@@ -4,13 +4,12 @@ import java.text.Normalizer;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.document.ControlCharacters;
-import org.candour.document.write.pdf.Booklet.Body;
 import org.candour.document.write.pdf.Booklet.Part;
 import org.candour.document.write.pdf.Booklet.Place;
-import org.candour.document.write.pdf.Booklet.UnprintableReason;
 
 /**
  * The HTML from which pages are laid out. Attached files get empty pages, on which they are drawn
@@ -29,7 +28,6 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
       """
       @page { size: A4; margin: 22mm 18mm 20mm 18mm;
         @top-center { content: {marking}; font-family: Booklet, Fallback; font-size: 9pt; font-weight: bold } }
-      @page lying { size: A4 landscape }
       html, body { font-family: Booklet, Fallback; font-size: 10.5pt; line-height: 1.4; margin: 0 }
       h1 { font-size: 22pt; margin: 30mm 0 8mm 0; line-height: 1.2 }
       h1.paper { font-size: 18pt; margin: 0 0 5mm 0 }
@@ -51,11 +49,6 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
       .items span { display: inline-block; min-width: 21pt; margin-left: -21pt; white-space: pre }
       .entries + p, .entries + .entries { margin-top: 3mm }
       a { color: black; text-decoration: none }
-      .sheet, .contents { page-break-before: always }
-      .short { min-height: 40mm; margin-bottom: 5mm; border-bottom: 0.5pt solid #999 }
-      .lying { page: lying }
-      .sheet p { font-size: 9pt; margin: 0 }
-      .sheet h2 { font-size: 11pt; margin: 0 }
       .picture { margin-bottom: 4mm; page-break-inside: avoid }
       .caption { page-break-after: avoid }
       .from { color: #444 }
@@ -65,19 +58,6 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
       tr { page-break-inside: avoid }
       .entries { table-layout: fixed }
       .entries th, .entries td { font-size: 9pt; box-sizing: border-box }
-      .number { text-align: right; width: 14mm; padding-right: 0 }
-      .remarks { border-left: 2pt solid #555; padding-left: 2mm; font-size: 9pt }
-      .front { font-size: 9.5pt; line-height: 1.3 }
-      .compact { font-size: 8pt; line-height: 1.2 }
-      .front h1 { font-size: 1.6em; margin: 0 0 2mm 0 }
-      .front h2, .front .question { font-size: 1.1em; margin: 3.5mm 0 1mm 0; color: #0f385c;
-        page-break-after: avoid }
-      .front h2.main { font-size: 1.5em; border-top: 1.5pt solid #0f385c; padding-top: 2mm }
-      .front h2.next { page-break-before: always }
-      .front th, .front td { padding: 0.6mm 2mm 0.6mm 0; border-bottom: 0.5pt solid #ccc }
-      .front .lines { table-layout: fixed }
-      .front .lines th { width: 34%; font-weight: normal; color: #444 }
-      .front .contents { page-break-before: auto }
       """;
 
   /** A complete HTML document with this body. */
@@ -137,17 +117,9 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
   }
 
   /** The heading of a part. */
-  String opening(Part part) {
-    StringBuilder out = new StringBuilder("<h2>").append(escape(part.title())).append("</h2>");
-    if (!part.from().isEmpty()) {
-      out.append("<p class=\"from\">").append(escape(part.from())).append("</p>");
-    }
-    if (part.body() instanceof Body.Written written) {
-      out.append(warning(written.passages(), "this part"));
-    } else if (part.body() instanceof Body.Missing missing) {
-      out.append("<p>").append(escape(missing.why())).append("</p>");
-    }
-    return out.toString();
+  static String opening(Part part) {
+    String from = part.from().isEmpty() ? "" : "<p class=\"from\">" + escape(part.from()) + "</p>";
+    return "<h2 class=\"part\">" + escape(part.title()) + "</h2>" + from;
   }
 
   String warning(List<Passage> passages, String subject) {
@@ -158,43 +130,15 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
             + " on its page.</strong></p>";
   }
 
-  /**
-   * The front sheet or cover and the contents, followed by this many blank pages.
-   *
-   * @param compact whether to use smaller type for a front sheet
-   */
-  String front(Booklet booklet, List<Place> places, int blankPages, boolean compact) {
-    List<FrontSection> sheet = booklet.frontSheet().apply(places);
-    TextFlow cover = new TextFlow("h2", booklet.cover());
-    StringBuilder out = new StringBuilder("<h1>").append(escape(booklet.title())).append("</h1>");
-    if (sheet.isEmpty()) {
-      out.append(cover.html(0, cover.size()));
-      contents(out, booklet, places);
-    } else {
-      out.insert(0, compact ? "<div class=\"front compact\">" : "<div class=\"front\">");
-      frontSheet(out, sheet);
-      contents(out, booklet, places);
-      out.append(cover.html(0, cover.size())).append("</div>");
-    }
-    return document(out + blankPages(blankPages));
-  }
-
-  private static void frontSheet(StringBuilder out, List<FrontSection> sheet) {
-    String mainStyle = " class=\"main\"";
-    for (FrontSection section : sheet) {
-      if (!section.heading().isEmpty()) {
-        out.append("<h2").append(section.main() ? mainStyle : "").append('>');
-        out.append(escape(section.heading())).append("</h2>");
-      }
-      mainStyle = section.main() ? " class=\"main next\"" : mainStyle;
-      out.append("<table class=\"lines\"><tbody>");
-      for (FrontSection.Line line : section.lines()) {
-        String text = escape(line.text());
-        out.append("<tr><th scope=\"row\">").append(escape(line.label())).append("</th><td>");
-        out.append(line.warning() ? "<strong>" + text + "</strong>" : text).append("</td></tr>");
-      }
-      out.append("</tbody></table>");
-    }
+  /** The cover of a booklet, with the pages of its parts. */
+  String cover(Booklet.Cover cover, Optional<Letterhead> letterhead, List<Place> places) {
+    List<Passage> passages = cover.passages().apply(places);
+    GeneratedPaper titles =
+        new GeneratedPaper(cover.title(), marking, List.of(), title, letterhead, List.of())
+            .styled(new ReportStyle(cover.subtitle(), "", Optional.empty()));
+    return ReportHtml.titleBlock(titles)
+        + warning(passages, "this pack")
+        + PassageHtml.of(ReportBlock.of(passages), Map.of(), false, 1);
   }
 
   /** How the pages of an attached file differ from it; empty if they do not. */
@@ -203,40 +147,6 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
     return remarks.isEmpty()
         ? ""
         : "<p class=\"remarks\">" + escape(remarks) + " Open the file to see the original.</p>";
-  }
-
-  private static void contents(StringBuilder out, Booklet booklet, List<Place> places) {
-    out.append("<div class=\"contents\"><h2>Contents</h2><table><thead><tr><th>Part</th>");
-    out.append("<th class=\"number\">Page</th></tr></thead><tbody>");
-    String group = "";
-    for (int i = 0; i < booklet.parts().size(); i++) {
-      Part part = booklet.parts().get(i);
-      if (!part.group().equals(group)) {
-        group = part.group();
-        out.append("<tr><td colspan=\"2\"><strong>").append(escape(group));
-        out.append("</strong></td></tr>");
-      }
-      out.append("<tr><td>").append(escape(part.title()));
-      if (!part.from().isEmpty()) {
-        out.append("<br/><span class=\"from\">").append(escape(part.from())).append("</span>");
-      }
-      Optional<UnprintableReason> why = places.get(i).unfit();
-      why.ifPresent(
-          unprintableReason ->
-              out.append("<br/>Not printed. ")
-                  .append(unprintableReason.displayText())
-                  .append(" Open the file."));
-      if (!places.get(i).remarks().isEmpty()) {
-        out.append("<br/>").append(Remark.displayText(places.get(i).remarks()));
-      }
-      out.append("</td><td class=\"number\">");
-      if (why.isEmpty()) {
-        out.append("<a title=\"").append(escape(part.title())).append("\" href=\"");
-        out.append(PART_LINK).append(i).append("\">").append(places.get(i).first()).append("</a>");
-      }
-      out.append("</td></tr>");
-    }
-    out.append("</tbody></table></div>");
   }
 
   /** A captioned empty page for each page of an attached file. */

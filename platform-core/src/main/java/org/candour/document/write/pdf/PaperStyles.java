@@ -14,18 +14,24 @@ import java.util.Objects;
  * @param numbered false if the pages are numbered afterwards, because they are laid out in segments
  */
 record PaperStyles(String header, String firstHeader, String footer, boolean numbered) {
-  private static final String SHEET = read();
+  private static final String SHEET = read("/pdf/papers.css");
+  private static final String BOOKLET = read("/pdf/booklet.css");
   private static final String PAGE_NUMBER = "\"Page \" counter(page) \" of \" counter(pages)";
 
   /** About the width of a capital letter in the marking, in millimetres. */
   private static final int MARKING_LETTER = 2;
 
-  private static String read() {
-    try (InputStream in = PaperStyles.class.getResourceAsStream("/pdf/papers.css")) {
+  private static String read(String path) {
+    try (InputStream in = PaperStyles.class.getResourceAsStream(path)) {
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the styles of some of a booklet's pages, which all have this header. */
+  static String ofBooklet(String header, BookletHtmlBuilder markup) {
+    return new PaperStyles(header, header, "", false).css(markup) + BOOKLET;
   }
 
   /** Returns the styles for {@link BookletHtmlBuilder#document(String, String)}. */

@@ -26,6 +26,7 @@ import org.candour.document.write.pdf.PdfObjectWriter.Reference;
  */
 final class PdfAssembler {
   private static final float FOOTER_SIZE = 9;
+  private static final float RIGHT_MARGIN = 51;
   private static final float FOOTER_BASELINE = 25.24f;
 
   private final PdfObjectWriter writer;
@@ -65,6 +66,18 @@ final class PdfAssembler {
 
   void append(PDDocument segment) throws IOException {
     insert(segment, pages.size(), tags.size());
+  }
+
+  /** A place between segments, at which another can be inserted later. */
+  record Position(int page, int tag) {}
+
+  Position end() {
+    return new Position(pages.size(), tags.size());
+  }
+
+  /** Adds a segment at a position, which moves every later one. */
+  void insert(PDDocument segment, Position at) throws IOException {
+    insert(segment, at.page(), at.tag());
   }
 
   /** Adds a segment before all others. The contents are rendered last but come first. */
@@ -172,11 +185,11 @@ final class PdfAssembler {
   private void writeFooter(Page page, String text) throws IOException {
     PDFont font = fonts.normal();
     text.codePoints().forEach(font::addToSubset);
-    float left = (page.width() - font.getStringWidth(text) * FOOTER_SIZE / 1000) / 2;
+    float left = page.width() - RIGHT_MARGIN - font.getStringWidth(text) * FOOTER_SIZE / 1000;
     String operators =
         String.format(
             Locale.ROOT,
-            " /Artifact <</Type /Pagination>> BDC BT 0 g /Footer %.0f Tf %.2f %.2f Td <%s> Tj ET EMC",
+            " /Artifact <</Type /Pagination>> BDC BT 0.31 0.35 0.37 rg /Footer %.0f Tf %.2f %.2f Td <%s> Tj ET EMC",
             FOOTER_SIZE,
             left,
             FOOTER_BASELINE,

@@ -4,14 +4,18 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.UnaryOperator;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
@@ -31,8 +35,8 @@ import org.candour.document.write.pdf.PdfPrinter.PageOverflowException;
 import org.candour.document.write.pdf.PdfPrinter.Progress;
 
 /**
- * Prints one document, a segment at a time. The parts of a booklet are printed first, and the cover
- * and contents last, when the page of each part is known.
+ * Prints one document, a segment at a time. A booklet's cover, and any part that gives the pages of
+ * others, are printed last, when those pages are known.
  */
 final class PrintJob {
 
@@ -51,11 +55,12 @@ final class PrintJob {
   private final PdfAssembler pdf;
   private boolean hasAttachedPages;
 
-  /** The HTML of the short parts that head the next page. */
-  private final StringBuilder carried = new StringBuilder();
+  /** Makes a document of some HTML, in the style and with the header of what is being printed. */
+  private UnaryOperator<String> document;
 
   PrintJob(BookletHtmlBuilder markup, Typeface.Fonts fonts, OutputStream out) throws IOException {
     this.markup = markup;
+    this.document = markup::document;
     this.fonts = fonts;
     this.pdf = new PdfAssembler(out, fonts);
   }
@@ -74,32 +79,75 @@ final class PrintJob {
     long total = PART_COST + booklet.parts().stream().mapToLong(PrintJob::cost).sum();
     long spent = 0;
     List<Place> places = new ArrayList<>();
-    List<Bookmark> bookmarks = new ArrayList<>();
-    for (Part part : booklet.parts()) {
+    Map<Integer, PdfAssembler.Position> postponed = new TreeMap<>(Comparator.reverseOrder());
+    while (places.size() < booklet.parts().size()) {
+      List<Part> run = nextRun(booklet.parts().subList(places.size(), booklet.parts().size()));
       long before = spent;
-      long cost = cost(part);
-      Place place =
-          printPart(
-              part,
-              attachments,
-              share ->
-                  progress.accept(
-                      new Progress(places.size(), (int) (100 * (before + share * cost) / total))));
-      places.add(place);
-
+      long cost = run.stream().mapToLong(PrintJob::cost).sum();
+      DoubleConsumer share =
+          done ->
+              progress.accept(
+                  new Progress(places.size(), (int) (100 * (before + done * cost) / total)));
+      if (run.get(0).body() instanceof Body.Referring) {
+        postponed.put(places.size(), pdf.end());
+        places.add(
+            new Place(
+                pdf.pageCount() + 1, Math.max(1, run.get(0).pages()), List.of(), Optional.empty()));
+      } else {
+        places.addAll(printRun(run, attachments, share));
+      }
       spent += cost;
       progress.accept(new Progress(places.size(), (int) (100 * spent / total)));
     }
-    for (int i = 0; i < places.size(); i++) {
-      if (places.get(i).pages() > 0) {
-        bookmarks.add(
-            new Bookmark(
-                booklet.parts().get(i).title(), pdf.destination(places.get(i).first() - 1)));
+    int coverPages = makeRoom(booklet, places);
+    List<Place> settled = settled(booklet, places, coverPages);
+    for (Map.Entry<Integer, PdfAssembler.Position> part : postponed.entrySet()) {
+      printReferring(booklet, part.getKey(), settled, part.getValue());
+    }
+    printCover(booklet, settled, coverPages);
+    pdf.finish(booklet.number(), bookmarks(booklet, settled));
+    return new Printed(pdf.pageCount(), settled);
+  }
+
+  /** Returns the first part and those that run on from it, as far as one segment can hold them. */
+  private static List<Part> nextRun(List<Part> parts) {
+    int end = 1;
+    long cost = textCost(parts.get(0));
+    for (int next = 1; next < parts.size() && parts.get(end - 1).runsOn(); next++) {
+      if (!(parts.get(next).body() instanceof Body.Unprinted)) {
+        cost += textCost(parts.get(next));
+        if (parts.get(end - 1).height() == 0 && cost > PartRun.MAX_COST) {
+          break;
+        }
+        end = next + 1;
       }
     }
-    int frontPages = printFront(booklet, places);
-    pdf.finish(booklet.number(), bookmarks);
-    return new Printed(pdf.pageCount(), shifted(places, frontPages));
+    return parts.subList(0, end);
+  }
+
+  private static long textCost(Part part) {
+    return PrintSize.of(PartRun.text(part)).cost();
+  }
+
+  private List<Bookmark> bookmarks(Booklet booklet, List<Place> places) {
+    List<Bookmark> bookmarks = new ArrayList<>();
+    boolean continues = false;
+    for (int i = 0; i < places.size(); i++) {
+      if (places.get(i).pages() > 0) {
+        if (!continues) {
+          bookmarks.add(
+              new Bookmark(
+                  booklet.parts().get(i).title(), pdf.destination(places.get(i).first() - 1)));
+        }
+        continues = places.get(i).height() > 0;
+      }
+    }
+    return bookmarks;
+  }
+
+  private void useHeader(String header) {
+    String styles = PaperStyles.ofBooklet(header, markup);
+    document = body -> markup.document(styles, body);
   }
 
   private void printReport(GeneratedPaper paper) throws IOException {
@@ -131,63 +179,99 @@ final class PrintJob {
             : 0);
   }
 
-  /** Prints a part. Its page numbers do not yet allow for the cover and contents. */
-  private Place printPart(Part part, Attachments attachments, DoubleConsumer progress)
+  /** Prints parts. Their page numbers do not yet allow for what is printed last. */
+  private List<Place> printRun(List<Part> parts, Attachments attachments, DoubleConsumer progress)
       throws IOException {
-    int pagesBefore = pdf.pageCount();
-    List<Integer> marks = List.of();
-    Set<Remark> remarks = Set.of();
-    Set<String> notes = new LinkedHashSet<>();
-    if (part.body() instanceof Body.Unprinted unprinted) {
-      return unprinted(unprinted.why());
-    } else if (part.body() instanceof Body.Attached file) {
-      try {
-        remarks = printAttachment(part, file, attachments, notes, progress);
-      } catch (UnprintableFileException e) {
-        if (part.pages() == 0) {
-          return unprinted(e.why());
-        }
-        // it was printed before, and later parts must keep their pages
-        printNotice(part, "This file could not be printed in this copy.");
-      }
-    } else {
-      List<Passage> passages =
-          part.body() instanceof Body.Written written ? written.passages() : List.of();
-      if (part.runsOn()) {
-        return carry(part, passages);
-      }
-      marks =
-          printText(carried + markup.opening(part), new TextFlow("h3", passages), false, progress);
-      carried.setLength(0);
+    Part first = parts.get(0);
+    if (first.body() instanceof Body.Unprinted unprinted) {
+      return List.of(unprinted(unprinted.why()));
     }
-    int blank = padding(part.pages(), pdf.pageCount() - pagesBefore, part.title());
-    for (; blank > 0; blank -= BLANK_PAGES_PER_SEGMENT) {
-      String html =
-          markup.document(BookletHtmlBuilder.blankPages(Math.min(blank, BLANK_PAGES_PER_SEGMENT)));
-      try (Segment segment = new Segment(html, fonts);
-          PDDocument pages = segment.paint()) {
+    PartRun run =
+        PartRun.of(
+            parts.stream().filter(part -> !(part.body() instanceof Body.Unprinted)).toList());
+    useHeader(run.titled().header());
+    if (first.body() instanceof Body.Attached file) {
+      return List.of(printFile(first, file, attachments, progress));
+    }
+    if (parts.size() == 1 && textCost(first) > PartRun.MAX_COST) {
+      return List.of(printLong(first, progress));
+    }
+    int before = pdf.pageCount();
+    Iterator<Place> printed;
+    try (Segment segment = new Segment(document.apply(run.html(markup)), fonts)) {
+      if (parts.size() == 1 && first.pages() > 0 && segment.pageCount() > first.pages()) {
+        // its pages may have been counted for the plain layout of a longer copy
+        return List.of(printLong(first, progress));
+      }
+      int blank = padding(run.pages(), segment.pageCount(), first.title());
+      printed = run.places(segment, before, segment.pageCount() + blank).iterator();
+      try (PDDocument pages = segment.paint()) {
         pdf.append(pages);
       }
+      printBlank(blank);
     }
+    List<Place> places = new ArrayList<>();
+    for (Part part : parts) {
+      places.add(
+          part.body() instanceof Body.Unprinted unprinted
+              ? unprinted(unprinted.why())
+              : printed.next());
+    }
+    return places;
+  }
+
+  /** Prints a part that is too long to lay out in one piece, as {@link PlainPassages}. */
+  private Place printLong(Part part, DoubleConsumer progress) throws IOException {
+    int before = pdf.pageCount();
+    List<Passage> passages = PartRun.text(part);
+    String opening = BookletHtmlBuilder.opening(part) + markup.warning(passages, "this part");
+    List<Integer> plain = printText(opening, new TextFlow("h3", passages), false, progress);
+    printBlank(padding(part.pages(), pdf.pageCount() - before, part.title()));
+    List<Integer> marks = new ArrayList<>();
+    int at = 0;
+    for (Passage passage : passages) {
+      for (int row = 0; row < passage.anchorCount(); row++) {
+        marks.add(at + row < plain.size() ? plain.get(at + row) : pdf.pageCount());
+      }
+      at += PlainPassages.of(passage).mapToInt(Passage::anchorCount).sum();
+    }
+    return new Place(before + 1, pdf.pageCount() - before, marks, Optional.empty());
+  }
+
+  private Place printFile(
+      Part part, Body.Attached file, Attachments attachments, DoubleConsumer progress)
+      throws IOException {
+    int before = pdf.pageCount();
+    Set<Remark> remarks = Set.of();
+    Set<String> notes = new LinkedHashSet<>();
+    try {
+      remarks = printAttachment(part, file, attachments, notes, progress);
+    } catch (UnprintableFileException e) {
+      if (part.pages() == 0) {
+        return unprinted(e.why());
+      }
+      // it was printed before, and later parts must keep their pages
+      printNotice(part, "This file could not be printed in this copy.");
+    }
+    printBlank(padding(part.pages(), pdf.pageCount() - before, part.title()));
     return new Place(
-        pagesBefore + 1,
-        pdf.pageCount() - pagesBefore,
-        marks,
+        before + 1,
+        pdf.pageCount() - before,
+        List.of(),
         Optional.empty(),
         remarks,
         List.copyOf(notes));
   }
 
-  /** A short part has room for the notice that replaces it in a copy from which it is withheld. */
-  private Place carry(Part part, List<Passage> passages) {
-    TextFlow text = new TextFlow("h3", passages);
-    carried
-        .append("<div class=\"short\">")
-        .append(markup.opening(part))
-        .append(text.htmlWithoutIds())
-        .append("</div>");
-    int page = pdf.pageCount() + 1;
-    return new Place(page, 1, Collections.nCopies(text.size(), page), Optional.empty());
+  private void printBlank(int count) throws IOException {
+    for (int blank = count; blank > 0; blank -= BLANK_PAGES_PER_SEGMENT) {
+      String html =
+          document.apply(BookletHtmlBuilder.blankPages(Math.min(blank, BLANK_PAGES_PER_SEGMENT)));
+      try (Segment segment = new Segment(html, fonts);
+          PDDocument pages = segment.paint()) {
+        pdf.append(pages);
+      }
+    }
   }
 
   private static Place unprinted(UnprintableReason why) {
@@ -215,7 +299,7 @@ final class PrintJob {
               + (from == 0 ? opening : "")
               + text.html(from, to)
               + "</div>";
-      try (Segment segment = new Segment(markup.document(body), fonts)) {
+      try (Segment segment = new Segment(document.apply(body), fonts)) {
         to = endAtPageBreak(segment, text, from, to);
         for (int block = from; block < to; block++) {
           if (text.isMarked(block)) {
@@ -272,7 +356,7 @@ final class PrintJob {
   private void printNotice(Part part, String notice) throws IOException {
     List<Passage> text =
         List.of(new Passage.Words(notice + " Open the file from the pack's page."));
-    printText(markup.opening(part), new TextFlow("h3", text), false, share -> {});
+    printText(BookletHtmlBuilder.opening(part), new TextFlow("h3", text), false, share -> {});
   }
 
   /** Prints one attached file, and the files attached to it if it is an email. */
@@ -318,7 +402,7 @@ final class PrintJob {
     }
 
     private String opening(Part part, Attachments.Prepared file) {
-      return markup.opening(part) + BookletHtmlBuilder.remarks(file);
+      return BookletHtmlBuilder.opening(part) + BookletHtmlBuilder.remarks(file);
     }
 
     /** A copy may be printed where the converter is missing, fails or has other fonts. */
@@ -328,6 +412,7 @@ final class PrintJob {
       }
       try (Typeface.Fonts trialFonts = markup.scripts().face().load()) {
         PrintJob trial = new PrintJob(markup, trialFonts, OutputStream.nullOutputStream());
+        trial.document = document;
         trial.printText(
             opening(part, file),
             new TextFlow("h3", file.passages()),
@@ -355,7 +440,7 @@ final class PrintJob {
 
   private void printPages(Part part, Attachments.Prepared file) throws IOException {
     List<ImportedPage> sheets = file.pages();
-    String html = markup.document(BookletHtmlBuilder.attached(part, file));
+    String html = document.apply(BookletHtmlBuilder.attached(part, file));
     try (Segment segment = new Segment(html, fonts);
         PDDocument pages = segment.paint()) {
       for (int i = 0; i < sheets.size(); i++) {
@@ -366,38 +451,105 @@ final class PrintJob {
     hasAttachedPages = true;
   }
 
-  /** Prints the cover and contents, and returns how many pages they take. */
-  private int printFront(Booklet booklet, List<Place> places) throws IOException {
-    int used = frontPages(booklet, places, false);
-    // a later copy may have a line more than the first, such as the place of a meeting
-    boolean compact = booklet.front() > 0 && used > booklet.front();
-    used = compact ? frontPages(booklet, places, true) : used;
-    int blank = padding(booklet.front(), used, "the contents");
-    int frontPages = used + blank;
-    String html = markup.front(booklet, shifted(places, frontPages), blank, compact);
-    try (Segment segment = new Segment(html, fonts);
-        PDDocument pages = segment.paint()) {
-      if (pages.getNumberOfPages() != frontPages) {
-        throw new PageOverflowException("the contents");
+  /**
+   * Gives each part that is printed last the pages that it needs, and returns those of the cover. A
+   * longer page number can take another line, so it repeats until they all fit.
+   */
+  private int makeRoom(Booklet booklet, List<Place> places) {
+    int coverPages = Math.max(1, booklet.cover().pages());
+    for (boolean grew = true; grew; ) {
+      List<Place> settled = settled(booklet, places, coverPages);
+      int needed =
+          booklet.cover().pages() > 0
+              ? 0
+              : pagesOf(cover(booklet, booklet.cover().letterhead(), settled));
+      grew = needed > coverPages;
+      coverPages = Math.max(coverPages, needed);
+      for (int i = 0; i < places.size(); i++) {
+        Part part = booklet.parts().get(i);
+        int pages =
+            part.body() instanceof Body.Referring && part.pages() == 0
+                ? pagesOf(referring(part, settled).html(markup))
+                : 0;
+        if (pages > places.get(i).pages()) {
+          places.set(i, new Place(places.get(i).first(), pages, List.of(), Optional.empty()));
+          grew = true;
+        }
       }
-      linkContents(pages, places);
+    }
+    return coverPages;
+  }
+
+  /** Returns the places once the cover and the parts that are printed last have theirs. */
+  private static List<Place> settled(Booklet booklet, List<Place> places, int coverPages) {
+    List<Place> settled = new ArrayList<>();
+    int offset = coverPages;
+    for (int i = 0; i < places.size(); i++) {
+      settled.add(places.get(i).shifted(offset));
+      offset += booklet.parts().get(i).body() instanceof Body.Referring ? places.get(i).pages() : 0;
+    }
+    return settled;
+  }
+
+  private int pagesOf(String body) {
+    try (Segment trial = new Segment(document.apply(body), fonts)) {
+      return trial.pageCount();
+    }
+  }
+
+  private PartRun referring(Part part, List<Place> places) {
+    useHeader(part.header());
+    return new PartRun(
+        List.of(part), List.of(((Body.Referring) part.body()).passages().apply(places)));
+  }
+
+  private String cover(Booklet booklet, Optional<Letterhead> letterhead, List<Place> places) {
+    useHeader("");
+    return markup.cover(booklet.cover(), letterhead, places);
+  }
+
+  private void printReferring(
+      Booklet booklet, int index, List<Place> places, PdfAssembler.Position at) throws IOException {
+    Part part = booklet.parts().get(index);
+    try (Segment segment =
+            filling(referring(part, places).html(markup), places.get(index).pages(), part.title());
+        PDDocument pages = segment.paint()) {
+      pdf.insert(pages, at);
+    }
+  }
+
+  private void printCover(Booklet booklet, List<Place> places, int coverPages) throws IOException {
+    String body = cover(booklet, booklet.cover().letterhead(), places);
+    if (booklet.cover().pages() > 0 && pagesOf(body) > coverPages) {
+      // a later copy may have a line more than the first, such as the place of a meeting
+      body = cover(booklet, Optional.empty(), places);
+    }
+    try (Segment segment = filling(body, coverPages, "the contents");
+        PDDocument pages = segment.paint()) {
+      linkContents(pages, places, coverPages);
       if (hasAttachedPages) {
         removeConformanceClaim(pages);
       }
       pdf.describeAs(pages);
       pdf.prepend(pages);
     }
-    return frontPages;
   }
 
-  private int frontPages(Booklet booklet, List<Place> places, boolean compact) {
-    try (Segment trial = new Segment(markup.front(booklet, places, 0, compact), fonts)) {
-      return trial.pageCount();
+  /** Lays out some HTML on exactly this many pages. The caller closes the segment. */
+  private Segment filling(String body, int pages, String name) throws PageOverflowException {
+    Segment segment = new Segment(document.apply(body), fonts);
+    int used = segment.pageCount();
+    if (used == pages) {
+      return segment;
     }
+    segment.close();
+    return new Segment(
+        document.apply(body + BookletHtmlBuilder.blankPages(padding(pages, used, name))), fonts);
   }
 
   /** Points the placeholder links in the contents at the pages of their parts. */
-  private void linkContents(PDDocument front, List<Place> places) throws IOException {
+  private void linkContents(PDDocument front, List<Place> places, int coverPages)
+      throws IOException {
     for (PDPage page : front.getPages()) {
       for (PDAnnotation annotation : page.getAnnotations()) {
         if (annotation instanceof PDAnnotationLink link
@@ -406,7 +558,8 @@ final class PrintJob {
               Integer.parseInt(
                   placeholder.getURI().substring(BookletHtmlBuilder.PART_LINK.length()));
           link.getCOSObject().removeItem(COSName.A);
-          link.getCOSObject().setItem(COSName.DEST, pdf.destination(places.get(part).first() - 1));
+          link.getCOSObject()
+              .setItem(COSName.DEST, pdf.destination(places.get(part).first() - 1 - coverPages));
         }
       }
     }
@@ -418,16 +571,5 @@ final class PrintJob {
     String xmp = new String(metadata.toByteArray(), StandardCharsets.UTF_8);
     metadata.importXMPMetadata(
         xmp.replace("<pdfuaid:part>1</pdfuaid:part>", "").getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static List<Place> shifted(List<Place> places, int offset) {
-    List<Place> shifted = new ArrayList<>();
-    for (Place place : places) {
-      List<Integer> marks = place.marks().stream().map(page -> page + offset).toList();
-      int first = place.pages() == 0 ? 0 : place.first() + offset;
-      shifted.add(
-          new Place(first, place.pages(), marks, place.unfit(), place.remarks(), place.notes()));
-    }
-    return shifted;
   }
 }

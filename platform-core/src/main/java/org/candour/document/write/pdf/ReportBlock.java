@@ -107,7 +107,7 @@ public record ReportBlock(
     return start;
   }
 
-  private static boolean hasContent(Passage passage, boolean numbered) {
+  static boolean hasContent(Passage passage, boolean numbered) {
     return passage instanceof Passage.Contents
         ? numbered
         : PlainPassages.texts(passage).anyMatch(text -> !text.isBlank());
@@ -175,6 +175,11 @@ public record ReportBlock(
       return chapter.text();
     }
     return passage instanceof Passage.Heading heading ? heading.text() : "";
+  }
+
+  /** Returns it with an id that no block of another part has. */
+  ReportBlock within(String part) {
+    return new ReportBlock(part + id, passage, level, number, keepWithNext, width, ruled);
   }
 
   public String rowId(int row) {

@@ -56,6 +56,11 @@ final class Segment implements AutoCloseable {
     return pageAt(box.getAbsY() + box.getHeight() - margin - 1);
   }
 
+  /** How far down the element with this id starts, over all pages, in twentieths of a pixel. */
+  int topOf(String id) {
+    return box(id).getAbsY();
+  }
+
   /** The height in points of the element with this id. */
   float heightOf(String id) {
     return box(id).getHeight() / renderer.getDotsPerPoint();

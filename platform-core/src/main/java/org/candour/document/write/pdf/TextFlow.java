@@ -81,11 +81,6 @@ final class TextFlow {
     return blocks.get(index).passage().anchorCount() > 0;
   }
 
-  /** Returns all of it for a page that it shares with another text, whose ids are the same. */
-  String htmlWithoutIds() {
-    return html(0, size()).replaceAll(" id=\"b\\d+\"", "");
-  }
-
   String html(int from, int to) {
     StringBuilder out = new StringBuilder();
     for (int index = from; index < to; index++) {

@@ -21,9 +21,8 @@ class ChronologyTableTest {
 
   private static List<String> flags(ChronologyTable.Line... lines) {
     Passage.Table table =
-        (Passage.Table)
-            new ChronologyTable(List.of("Agency"), List.of(lines))
-                .table("By day", RestrictedWords.NONE);
+        new ChronologyTable(List.of("Agency"), List.of(lines))
+            .table("By day", RestrictedWords.NONE);
     assertEquals(List.of("Agency", "Points to check"), table.heads());
     return table.rows().stream().map(row -> row.get(1)).toList();
   }

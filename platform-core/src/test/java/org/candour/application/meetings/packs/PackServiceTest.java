@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
@@ -50,6 +51,7 @@ import org.candour.application.meetings.packs.PackCopyRow.State;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PdfChecker;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.CaseAccessRules;
@@ -228,10 +230,15 @@ class PackServiceTest {
     }
 
     void attaches(String name) throws IOException {
+attaches(name, 2);
+}
+
+void attaches(String name, int pages) throws IOException {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       try (PDDocument pdf = new PDDocument()) {
-        pdf.addPage(new PDPage());
-        pdf.addPage(new PDPage());
+        for (int page = 0; page < pages; page++) {
+pdf.addPage(new PDPage());
+}
         pdf.save(out);
       }
       done(
@@ -245,7 +252,7 @@ class PackServiceTest {
   }
 
   @Test
-  void has_a_front_sheet_its_files_in_order_and_the_same_numbers_on_its_page_and_in_its_pdf(
+  void has_a_summary_its_files_in_order_and_the_same_numbers_on_its_page_and_in_its_pdf(
       TestStore db) throws IOException {
     Fixture ground = Fixture.on(db);
     ground.attaches("Scan.pdf");
@@ -253,7 +260,7 @@ class PackServiceTest {
     ground.makes();
     PackView pack = ground.seenBy("manager", 1);
     assertEquals(State.MADE, pack.file().orElseThrow().state());
-    Part referral = ground.part("manager", "The referral");
+    Part referral = ground.part("manager", "Referral");
     int first = referral.place().first();
     assertTrue(ground.text("manager", 1, first, first).contains("A fall."));
     Part notes = ground.part("manager", "Notes.pdf");
@@ -265,19 +272,37 @@ class PackServiceTest {
     assertEquals(ground.part("manager", "Scan.pdf").place().first() + 2, notes.place().first());
 
     int page = ground.part("manager", "Return from Northshire Police").place().first();
-    assertThat(frontSheet(pack))
-        .contains("Northshire Police: Received, page " + page, "Household: Not recorded")
-        .anyMatch(line -> line.matches(".*Council: Not received"))
-        .anyMatch(line -> line.contains(": A fall. (Source: Referral from Northshire Police, "));
+    assertThat(summaries(pack))
+        .contains(
+            "and 1 replied (page " + page + ")",
+            "No return had been received from Northshire Council");
     assertThat(ground.text("manager", 1, 1, 1))
-        .contains("Received, page " + page, "Not received", "A fall.", "Contents");
+        .contains("Case summary 2", "Return from Northshire Police " + page)
+        .doesNotContain("A fall.");
+    assertThat(ground.text("manager", 1, 2, 2))
+        .contains("is asked to choose one", "(page " + page + ")");
   }
 
-  private static List<String> frontSheet(PackView pack) {
-    return pack.cover().frontSheet().stream()
-        .flatMap(section -> section.lines().stream())
-        .map(line -> line.label() + ": " + line.text())
-        .toList();
+  private static String words(List<Passage> passages) {
+    return passages.stream().flatMap(PlainPassages::texts).collect(Collectors.joining("\n"));
+  }
+
+  private static String summaries(PackView pack) {
+    return words(
+        pack.parts().stream()
+            .filter(Part::isSummary)
+            .flatMap(part -> part.passages().stream())
+            .toList());
+  }
+
+  @Test
+  void lists_a_file_that_it_cannot_print_with_the_reason(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
+ground.attaches("Long.pdf", 501);
+ground.makes();
+
+    assertThat(ground.text("manager", 1, 1, 1))
+        .contains("Attachment: Long.pdf", "Not printed. It has too many pages.");
   }
 
   @Test
@@ -289,12 +314,15 @@ class PackServiceTest {
             .partsToCirculate();
 
     assertThat(page).extracting(SentReferral.Part::title).contains("Case details");
-    assertThat(ground.part("manager", "The referral from").passages())
-        .filteredOn(Passage.Answer.class::isInstance)
-        .isEqualTo(
+    assertThat(words(ground.part("manager", "Referral from").passages()))
+        .contains(
             page.stream()
+                .filter(
+                    part ->
+                        part.topic() == SentReferral.Topic.CASE
+                            || part.topic() == SentReferral.Topic.REFERRAL)
                 .flatMap(part -> part.answers().stream())
-                .map(answer -> new Passage.Answer(answer.label(), answer.answer()))
+                .map(answer -> answer.label() + "\n" + LondonTime.shorten(answer.answer()))
                 .toList());
   }
 
@@ -308,13 +336,12 @@ class PackServiceTest {
           PackRepository packs = tx.repository(PackRepository.class);
           PackRow row = packs.of(db.here(), subject, ground.of().about()).get(0);
           String layout = row.layout().orElseThrow().utf8().replace(".whole", "");
-          packs.restart(db.here(), row);
           return packs.saveLayout(db.here(), row, ByteString.utf8(layout));
         });
 
-    assertThat(ground.part("manager", "The referral from").passages().toString())
+    assertThat(ground.part("manager", "Referral from").passages().toString())
         .contains("A fall.")
-        .doesNotContain("Referrer");
+        .doesNotContain("What the referrer said");
   }
 
   @Test
@@ -324,12 +351,9 @@ class PackServiceTest {
     ground.makes();
     ground.grantsAccess("clerk");
 
-    assertThat(ground.part("manager", "The referral from Larch House").toString())
+    assertThat(ground.part("manager", "Referral from Larch House").toString())
         .contains("Do not approach");
-    assertThat(frontSheet(ground.seenBy("manager", 1)))
-        .anyMatch(
-            line ->
-                line.contains("Do not approach the mother. (Source: Referral from Larch House, "));
+
     assertThat(ground.seenBy("clerk", 1).toString()).doesNotContain("Do not approach");
   }
 
@@ -345,23 +369,13 @@ class PackServiceTest {
     later.addsRelative("Finn Example", "father");
 
     PackView pack = later.seenBy("manager", 1);
-    assertThat(pack.cover().frontSheet())
-        .anyMatch(section -> section.heading().equals("Łucja Example"));
-    assertThat(pack.cover().title()).doesNotContain("Example");
+    assertThat(summaries(pack)).contains("Łucja Example");
+    assertThat(pack.cover().toString()).doesNotContain("Example");
     assertThat(pack.file()).as("the PDF is still current").isPresent();
-    assertThat(later.text("manager", 1, 1, 1)).contains("Łucja Example");
+    assertThat(later.text("manager", 1, 2, 2)).contains("Łucja Example");
     assertThat(later.part("manager", "Genogram").passages().toString())
         .contains("Maya")
         .doesNotContain("Finn");
-  }
-
-  @Test
-  void a_pack_laid_out_without_a_front_sheet_keeps_its_cover() {
-    PackLayout layout = PackLayout.read(ByteString.utf8("3\nc/1 3 1 - 3"));
-
-    assertThat(layout.hasFrontSheet()).isFalse();
-    assertThat(new FrontSheet(Optional.empty(), List.of()).sections(layout)).isEmpty();
-    assertThat(layout.frontPages()).isEqualTo(2);
   }
 
   @Test
@@ -379,9 +393,9 @@ class PackServiceTest {
     assertTrue(clerk.file().isEmpty(), "the file of those who may read more is not theirs");
     String all = ground.text("clerk", 1, 1, 99);
     assertFalse(all.contains("A fall."), all);
-    assertFalse(all.contains("The referral"), all);
+    assertFalse(all.contains("Referral"), all);
     int page = returned.place().first();
-    assertTrue(ground.text("clerk", 1, page, page).contains("Return from Northshire Police"));
+    assertTrue(ground.text("clerk", 1, page, page).contains("Northshire Police"));
     assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
   }
 
@@ -405,8 +419,7 @@ class PackServiceTest {
         .doesNotContain("is withheld");
     int page = ground.part("manager", "Return from Northshire Council").place().first();
     assertThat(ground.text("auditor", 1, 1, 99))
-        .contains(
-            RestrictableReturn.OPEN, "Part of this return is withheld", "Received, page " + page)
+        .contains(RestrictableReturn.OPEN, "Part of this return is withheld", "(page " + page + ")")
         .contains("Letter.txt")
         .doesNotContain("neighbour", "Covert", "Informant", "lodger");
   }
@@ -432,29 +445,27 @@ class PackServiceTest {
     later.panel().onCase("manager", later.reference(), new FamilyCommand.AddRelative(mother));
 
     assertThat(later.text("nurse", 1, 1, 99))
-        .contains("Now at " + RestrictedWords.MARKER, RestrictableReturn.SECRET, "Received, page")
+        .contains("Now at " + RestrictedWords.MARKER, RestrictableReturn.SECRET, "(page ")
         .doesNotContain("Quince", "2AB", "Part of this return");
   }
 
   @Test
-  void the_front_sheet_gives_each_subjects_age_and_harm(TestStore db) {
+  void the_summary_gives_each_subjects_details_and_family(TestStore db) {
     Fixture plain = Fixture.on(db);
     Siblings siblings = Siblings.in(plain.panel(), RESTRICTED, plain.reference());
     Fixture ground =
         new Fixture(plain.panel(), plain.reference(), plain.of(), siblings.framework());
     ground.makes();
 
-    assertThat(frontSheet(ground.seenBy("manager", 1)))
+    assertThat(summaries(ground.seenBy("manager", 1)))
         .contains(
-            "Evie Hartwell: Born 14 May 2023. Incident: 6 January 2026. Died: date not known",
-            "Family of Evie Hartwell: Oscar Hartwell (brother)",
-            "Oscar Hartwell: Born 3 September 2018 (age 7). Male. Harmed: date not known");
+            "Evie Hartwell\nBorn 14 May 2023\nFamily: Oscar Hartwell (brother)",
+            "Oscar Hartwell\nMale, born 3 September 2018");
 
     siblings.erase(Family.SUBJECT);
-    assertThat(ground.seenBy("manager", 1).cover().frontSheet())
-        .extracting(section -> section.heading())
+    assertThat(summaries(ground.seenBy("manager", 1)))
         .contains("Oscar Hartwell")
-        .doesNotContain("Subjects of the review", "Name not known");
+        .doesNotContain("Evie", "Name not known");
   }
 
   @Test
@@ -490,7 +501,7 @@ class PackServiceTest {
 
     ground.later(5).names("Ann Corrected");
     assertThat(ground.later(6).makes().packs()).hasSize(1);
-    assertThat(ground.later(6).text("manager", 1, 1, 1)).contains("Ann Corrected");
+    assertThat(ground.later(6).text("manager", 1, 2, 2)).contains("Ann Corrected");
 
     ground.later(7).attaches("In time.pdf");
     ground.later(8).sends();
@@ -503,7 +514,8 @@ class PackServiceTest {
     later.sends();
     assertEquals(sent.parts(), later.seenBy("manager", 1).parts());
     assertEquals(
-        List.of("Late.pdf"), later.seenBy("manager", 2).parts().stream().map(Part::title).toList());
+        List.of("Case summary", "Late.pdf"),
+        later.seenBy("manager", 2).parts().stream().map(Part::title).toList());
     assertTrue(later.text("manager", 2, 1, 1).contains("Late papers 1, page 1 of"));
   }
 
@@ -549,8 +561,11 @@ class PackServiceTest {
             .returns()
             .execute(later.user("officer"), ground.reference(), back, CommandOptions.now()));
     assertEquals(
-        List.of(new Passage.Words("This was withdrawn after the pack was created.")),
-        ground.later(3).part("nurse", "Return from Northshire Police").passages());
+        "This was withdrawn after the pack was created.",
+        words(ground.later(3).part("nurse", "Return from Northshire Police").passages())
+            .lines()
+            .reduce((first, last) -> last)
+            .orElseThrow());
   }
 
   private static Optional<?> read(Fixture ground, ReturnLocator locator) {
@@ -576,10 +591,10 @@ class PackServiceTest {
             ground.panel().user("nurse"),
             ground.of(),
             1,
-            ground.part("nurse", "The referral").key(),
+            ground.part("nurse", "Referral").key(),
             "Ask about the fall.");
-    assertEquals("Ask about the fall.", ground.part("nurse", "The referral").note());
-    assertEquals("", ground.part("manager", "The referral").note());
+    assertEquals("Ask about the fall.", ground.part("nurse", "Referral").note());
+    assertEquals("", ground.part("manager", "Referral").note());
     long sequence =
         ground.panel().view("manager", ground.reference()).referrals().all().get(0).sequence();
     ground
@@ -589,7 +604,7 @@ class PackServiceTest {
             ground.reference(),
             Commands.erase(sequence, "summary", "The family asked."));
     assertTrue(ground.seenBy("manager", 1).file().isEmpty(), "no file repeats it");
-    assertEquals("Ask about the fall.", ground.part("nurse", "The referral").note());
+    assertEquals("Ask about the fall.", ground.part("nurse", "Referral").note());
     assertFalse(ground.text("manager", 1, 1, 99).contains("A fall."));
     assertEquals(
         before.parts().stream().map(Part::place).toList(),
@@ -608,11 +623,10 @@ class PackServiceTest {
     PackView pack = ground.seenBy("nurse", 1);
     List<String> titles = pack.parts().stream().map(Part::title).toList();
     assertEquals("Agenda", titles.get(0));
-    assertThat(frontSheet(pack).stream().map(line -> line.split(":", -1)[0]))
+    assertThat(words(pack.cover().passages()))
         .containsSubsequence(
-            "Partnership", "Group", "Date and time", "Chair", "Reference", "Decision required");
-    assertThat(frontSheet(pack)).contains("Chair: director");
-    assertTrue(titles.contains("The referral from Northshire Police"), titles::toString);
+            "Time", "Chair\ndirector", "To decide", "Agenda", "Case summary", "Invited");
+    assertTrue(titles.contains("Referral from Northshire Police"), titles::toString);
     assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
     assertEquals(List.of(), PdfChecker.findings(ground.file("nurse", 1)));
   }
@@ -658,7 +672,7 @@ class PackServiceTest {
   }
 
   @Test
-  void of_a_meeting_with_several_cases_has_a_sheet_for_each_and_names_who_is_due_to_chair(
+  void of_a_meeting_with_several_cases_has_a_summary_for_each_and_names_who_is_due_to_chair(
       TestStore db) throws IOException {
     PanelFixture panel = PanelFixture.appointed(db);
     String meeting = done(panel.book(new AtInstant(PanelFixture.TEN))).status().meeting();
@@ -676,23 +690,23 @@ class PackServiceTest {
     Fixture ground = new Fixture(panel, "", target);
     ground.makes();
 
-    List<String> lines = frontSheet(ground.seenBy("nurse", 1));
-    assertThat(lines).contains("Chair: inspector", "Chair: director");
-    assertThat(lines)
-        .filteredOn(line -> line.startsWith("Reference: "))
-        .hasSize(2)
-        .doesNotHaveDuplicates();
-    assertThat(lines)
-        .filteredOn(line -> line.contains("Received, page"))
-        .hasSize(2)
-        .doesNotHaveDuplicates();
-    assertThat(ground.text("nurse", 1, 1, 1)).contains("Ann First").doesNotContain("Ben Second");
-    assertThat(ground.text("nurse", 1, 2, 2)).contains("Ben Second");
+    PackView pack = ground.seenBy("nurse", 1);
+    assertThat(words(pack.cover().passages())).contains("inspector\ndirector");
+    assertThat(ground.text("nurse", 1, 1, 1)).doesNotContain("Ann First", "Ben Second");
+    List<Part> summaries = pack.parts().stream().filter(Part::isSummary).toList();
+    int second = summaries.get(1).place().first();
+    assertThat(second).isGreaterThan(3);
+    assertThat(ground.text("nurse", 1, 2, 2))
+        .contains("Ann First", "Item 1: case")
+        .doesNotContain("Ben Second");
+    assertThat(ground.text("nurse", 1, second, second)).contains("Ben Second", "Item 2: case");
 
     Fixture started = ground.later(5);
     started.panel().arrive(meeting, "director");
     started.panel().execute(meeting, new AttendanceCommand.TakeChair(new PersonId("director")));
     assertThat(started.service().open(panel.user("manager"), target, 1)).isPresent();
-    assertThat(frontSheet(started.seenBy("nurse", 1))).as("once it has started").isEqualTo(lines);
+    assertThat(started.seenBy("nurse", 1).cover())
+        .as("once it has started")
+        .isEqualTo(pack.cover());
   }
 }

@@ -121,15 +121,10 @@ class AccessiblePdfTest {
   }
 
   private static byte[] pack(String name, Part... parts) throws IOException {
-    List<Passage> cover =
-        List.of(new Passage.Words("New."), new Passage.Answer("Case", "MK-2026-0007"));
+
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PRINTER.print(
-        new Booklet(
-            "Pack for the panel", cover, MARKING, "Page", 0, List.of(parts), places -> List.of()),
-        Optional.empty(),
-        out,
-        done -> {});
+        PrintedFile.booklet(MARKING, 0, List.of(parts)), Optional.empty(), out, done -> {});
     return save(name, out.toByteArray());
   }
 

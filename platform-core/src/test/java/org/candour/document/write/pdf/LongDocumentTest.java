@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A long document is printed in segments that join into one PDF")
 class LongDocumentTest {
-  private static final int ROWS = 300;
+  private static final int ROWS = 400;
   private static final int ANSWERS = 30;
   private static final List<Integer> PROGRESS = new ArrayList<>();
   private static final List<String> PAGES = new ArrayList<>();
@@ -56,16 +56,12 @@ class LongDocumentTest {
             .toList();
     List<String> heads = List.of("Date", "Agency", "Time", "Source", "Event", "Meaning", "Note");
     Passage table = new Passage.Table("Chronology", heads, rows);
-    return new Booklet(
-        "Pack",
-        List.of(),
+    return PrintedFile.booklet(
         "OFFICIAL-SENSITIVE",
-        "Page",
         0,
         List.of(
             new Part("", "Answers", "", new Body.Written(answers), 0),
-            new Part("", "Chronology", "", new Body.Written(List.of(table)), 0)),
-        places -> List.of());
+            new Part("", "Chronology", "", new Body.Written(List.of(table)), 0)));
   }
 
   @BeforeAll
@@ -107,7 +103,7 @@ class LongDocumentTest {
   void the_contents_link_to_each_part() throws IOException {
     List<Integer> targets = new ArrayList<>();
     try (PDDocument document = Loader.loadPDF(pdf)) {
-      for (PDAnnotation link : document.getPage(1).getAnnotations()) {
+      for (PDAnnotation link : document.getPage(0).getAnnotations()) {
         PDPageDestination target = (PDPageDestination) ((PDAnnotationLink) link).getDestination();
         targets.add(target.retrievePageNumber() + 1);
       }

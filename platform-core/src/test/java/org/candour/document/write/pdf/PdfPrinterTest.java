@@ -89,15 +89,8 @@ class PdfPrinterTest {
     return new Made(out.toByteArray(), places);
   }
 
-  private static Booklet of(int front, Part... parts) {
-    return new Booklet(
-        "Pack for the panel",
-        List.of(new Passage.Words("MK-2026-0007")),
-        "OFFICIAL-SENSITIVE",
-        "Page",
-        front,
-        List.of(parts),
-        places -> List.of());
+  private static Booklet of(Part... parts) {
+    return PrintedFile.booklet("OFFICIAL-SENSITIVE", 2, List.of(parts));
   }
 
   private static Part written(String title, int pages, Passage... passages) {
@@ -109,19 +102,19 @@ class PdfPrinterTest {
 
   @Test
   void names_come_right_and_nothing_in_a_text_is_read_as_markup() throws IOException {
-    Made made = print(of(0, written("Police", 0, ANSWER)));
+    Made made = print(of(written("Police", 0, ANSWER)));
     assertTrue(
         made.page(3).contains("Nguyễn Thị Hoa and Zoë Wałęsa were seen <b>& heard."), made.page(3));
-    Made apart = print(of(0, written("Police", 0, new Passage.Words("Zoe\u0308"))));
+    Made apart = print(of(written("Police", 0, new Passage.Words("Zoe\u0308"))));
     assertTrue(apart.page(3).contains("Zoë"), apart.page(3));
     assertTrue(made.page(3).contains("OFFICIAL-SENSITIVE"));
     assertTrue(made.page(3).contains("Page 3 of 3"));
-    assertTrue(made.page(2).contains("Police 3"), made.page(2));
+    assertTrue(made.page(1).contains("Police 3"), made.page(1));
   }
 
   @Test
   void unprintable_characters_are_reported() throws IOException {
-    Made made = print(of(0, written("Police", 0, new Passage.Words("A \u0378\u0379 B"))));
+    Made made = print(of(written("Police", 0, new Passage.Words("A \u0378\u0379 B"))));
     assertTrue(made.page(3).contains("A [letters that cannot be printed] B"), made.page(3));
     assertTrue(made.page(3).contains("Read this part on its page"));
   }
@@ -131,8 +124,7 @@ class PdfPrinterTest {
     List<String> heads = List.of("Day", "Agency", "What happened", "Source");
     List<String> row =
         List.of("30 September 2025", "Northamptonshire", "They called. ".repeat(60), "Midwife");
-    String page =
-        print(of(0, written("All", 0, new Passage.Table("", heads, List.of(row))))).page(3);
+    String page = print(of(written("All", 0, new Passage.Table("", heads, List.of(row))))).page(3);
     for (String word : List.of("Agency", "Source", "September", "Northamptonshire", "Midwife")) {
       assertTrue(page.contains(word), page);
     }
@@ -142,11 +134,10 @@ class PdfPrinterTest {
   void a_withheld_part_does_not_move_the_other_parts() throws IOException {
     String text = "It was told to the school. ".repeat(400);
     Part last = written("Last", 0, ANSWER);
-    Made whole = print(of(0, written("Long", 0, new Passage.Words(text)), last));
+    Made whole = print(of(written("Long", 0, new Passage.Words(text)), last));
     int pages = whole.places().get(0).pages();
     assertTrue(pages > 1);
-    Made other =
-        print(of(2, new Part("", "Long", "", new Body.Missing("Not for you."), pages), last));
+    Made other = print(of(new Part("", "Long", "", new Body.Missing("Not for you."), pages), last));
     assertEquals(whole.places().get(1).first(), other.places().get(1).first());
     assertEquals(whole.pages(), other.pages());
     assertFalse(other.page(3).contains("school"));
@@ -157,7 +148,7 @@ class PdfPrinterTest {
     String text = "It was told to the school. ".repeat(400);
     assertThrows(
         PdfPrinter.PageOverflowException.class,
-        () -> print(of(2, written("Long", 1, new Passage.Words(text)))));
+        () -> print(of(written("Long", 1, new Passage.Words(text)))));
   }
 
   /** Builds a page that displays a black square in its upper left corner. */
@@ -192,7 +183,6 @@ class PdfPrinterTest {
     Made made =
         print(
             of(
-                0,
                 attached("Plain.pdf", "application/pdf", square(0, false)),
                 attached("Turned.pdf", "application/pdf", square(90, false)),
                 attached("Cut.pdf", "application/pdf", square(0, true))));
@@ -233,7 +223,7 @@ class PdfPrinterTest {
   @Test
   void a_certificate_encrypted_file_counts_as_locked() throws IOException {
     assertTrue(UploadReader.UNOWNED.isLocked(FileContent.of(FOR_A_CERTIFICATE)));
-    Made made = print(of(0, attached("Letter.pdf", "application/pdf", FOR_A_CERTIFICATE)));
+    Made made = print(of(attached("Letter.pdf", "application/pdf", FOR_A_CERTIFICATE)));
     assertEquals(Optional.of(UnprintableReason.LOCKED), made.places().get(0).unfit());
   }
 
@@ -247,7 +237,6 @@ class PdfPrinterTest {
     Made made =
         print(
             of(
-                0,
                 attached("Notes.docx", "application/msword", new byte[10]),
                 attached("Locked.pdf", "application/pdf", locked),
                 attached("Broken.pdf", "application/pdf", new byte[100]),
@@ -259,15 +248,15 @@ class PdfPrinterTest {
             Optional.of(UnprintableReason.DAMAGED),
             Optional.empty()),
         made.places().stream().map(Place::unfit).toList());
-    assertTrue(made.page(2).contains("Not printed. It asks for a password."), made.page(2));
+
     assertEquals(3, made.places().get(3).first());
   }
 
   @Test
   void a_booklet_of_nothing_but_such_files_has_its_contents() throws IOException {
-    Made made = print(of(0, attached("Notes.docx", "application/msword", new byte[10])));
+    Made made = print(of(attached("Notes.docx", "application/msword", new byte[10])));
     assertEquals(2, made.pages());
-    assertTrue(made.page(2).contains("Files of this kind are not printed."), made.page(2));
+    assertEquals(Optional.of(UnprintableReason.KIND), made.places().get(0).unfit());
   }
 
   @Test
@@ -279,7 +268,7 @@ class PdfPrinterTest {
             .mapToObj(control -> new Passage.Words("room " + control + (char) control + "5"))
             .toArray(Passage[]::new);
 
-    String page = print(of(0, written("Police", 0, lines))).page(3);
+    String page = print(of(written("Police", 0, lines))).page(3);
 
     controls
         .chars()
@@ -288,7 +277,7 @@ class PdfPrinterTest {
 
   @Test
   void a_line_break_from_word_starts_a_new_line() throws IOException {
-    Made made = print(of(0, written("Police", 0, new Passage.Words("seen\013at\fhome"))));
+    Made made = print(of(written("Police", 0, new Passage.Words("seen\013at\fhome"))));
 
     assertThat(made.page(3).lines()).containsSequence("seen", "at", "home");
   }

@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.cos.COSObjectKey;
 import org.apache.pdfbox.cos.COSStream;
@@ -46,10 +48,34 @@ final class PrintedFile {
 
   static PrintedFile of(Optional<OfficeConverter> converter, Part... parts) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Booklet booklet =
-        new Booklet("Pack", List.of(), "OFFICIAL", "Page", 0, List.of(parts), places -> List.of());
+    Booklet booklet = booklet("OFFICIAL", 2, List.of(parts));
     List<Place> places = PRINTER.print(booklet, converter, out, progress -> {}).places();
     return new PrintedFile(out.toByteArray(), places);
+  }
+
+  /** Returns a booklet whose cover links to each part. */
+  static Booklet booklet(String marking, int coverPages, List<Part> parts) {
+    Function<List<Place>, List<Passage>> contents =
+        places ->
+            List.of(
+                Passage.Table.of(
+                    "Contents",
+                    List.of(
+                        TableLayout.Column.left("Paper", 90), TableLayout.Column.right("Page", 10)),
+                    IntStream.range(0, parts.size())
+                        .filter(i -> places.get(i).pages() > 0)
+                        .mapToObj(
+                            i ->
+                                TableLayout.Row.of(
+                                    TableLayout.Cell.of(parts.get(i).title()),
+                                    TableLayout.Cell.of("" + places.get(i).first()).linkedTo(i)))
+                        .toList()));
+    return new Booklet(
+        "Pack for the panel",
+        marking,
+        "Page",
+        new Booklet.Cover(Optional.empty(), "Panel", "", contents, coverPages),
+        parts);
   }
 
   Place place() {

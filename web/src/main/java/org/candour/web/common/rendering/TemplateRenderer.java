@@ -127,7 +127,6 @@ public class TemplateRenderer {
             ROOT + "policy/builder/parts.vm",
             ROOT + "policy/drafts/parts.vm",
             ROOT + "policy/drafts/review.vm",
-            ROOT + "packs/blocks.vm",
             ROOT + "learning/parts.vm",
             ROOT + "publication/parts.vm",
             ROOT + "casemigration/trial.vm"));

@@ -1,6 +1,5 @@
 package org.candour.web.meetings.minutes;
 
-import org.candour.web.common.sections.PassageView;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -9,16 +8,14 @@ import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.records.erasure.ErasureScope;
-import org.candour.document.write.pdf.Passage;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Question.Pick;
+import org.candour.web.common.sections.PassageView;
 import org.candour.web.meetings.MeetingPage;
-import org.candour.web.meetings.packs.PackPage;
-import org.candour.web.meetings.packs.PackPage.Block;
 import org.candour.web.records.erasure.StoredDataForm;
 
 /**
@@ -40,9 +37,12 @@ public record MinutesPage(
     String title,
     String address,
     String version,
-    String status, String auditReference, String look,
+    String status,
+    String auditReference,
+    String look,
     String returnReason,
-    String leftOut, String whyWithheld,
+    String leftOut,
+    String whyWithheld,
     List<Link> declarations,
     List<Part> parts,
     Approval approval,
@@ -77,8 +77,15 @@ public record MinutesPage(
    * @param edit the URL for editing it; empty if the user may not
    */
   public record Part(
-      String id, String title, List<String> withheldBefore, List<PassageView> recorded, List<PassageView> passages,
-      List<PassageView> now, String text, String by, String edit) {}
+      String id,
+      String title,
+      List<String> withheldBefore,
+      List<PassageView> recorded,
+      List<PassageView> passages,
+      List<PassageView> now,
+      String text,
+      String by,
+      String edit) {}
 
   static MinutesPage of(MinutesView view) {
     String address = address(view);
@@ -87,10 +94,14 @@ public record MinutesPage(
         address,
         view.version() == 0 ? "" : version(address, view.version()),
         MinutesPaper.status(view),
-        view.sent().filter(sent -> sent.confirmed().isPresent()).map(sent -> "Entry " + sent.sequence() + ", " + sent.hash()).orElse(""),
+        view.sent()
+            .filter(sent -> sent.confirmed().isPresent())
+            .map(sent -> "Entry " + sent.sequence() + ", " + sent.hash())
+            .orElse(""),
         view.state().name().toLowerCase(Locale.ROOT),
         view.returnReason(),
-        view.leftOut() == 0 ? "" : MinutesPaper.leftOut(view), MinutesPaper.withheld(view),
+        view.leftOut() == 0 ? "" : MinutesPaper.leftOut(view),
+        MinutesPaper.withheld(view),
         DeclarationLinks.forCases(view.caller(), view.omissions().undeclared(), address),
         view.parts().stream().map(part -> part(part, view, address)).toList(),
         approval(view),

@@ -3,8 +3,10 @@ package org.candour.web.meetings.packs;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.meetings.packs.PackCopyRow.State;
@@ -15,13 +17,12 @@ import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.application.meetings.packs.PackView.Progress;
 import org.candour.document.write.pdf.Booklet.Place;
 import org.candour.document.write.pdf.Booklet.UnprintableReason;
-import org.candour.document.write.pdf.FrontSection;
 import org.candour.document.write.pdf.Passage;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.Link;
-import org.candour.web.common.SafeHtml;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.sections.PassageView;
 
 /**
  * View model of a pack for reading online, with the page numbers of its PDF.
@@ -46,8 +47,7 @@ public record PackPage(
     boolean progressOnly,
     boolean unsent,
     List<Link> declarations,
-    List<FrontSection> frontSheet,
-    List<Block> cover,
+    List<PassageView> cover,
     List<Section> sections) {
 
   /**
@@ -62,27 +62,17 @@ public record PackPage(
   }
 
   /**
-   * A block of text, a table or a picture.
+   * The passages that are on one page of the PDF.
    *
-   * @param page the number of the page that starts with it; empty if none does
+   * @param page the number of that page; empty if the section starts on it
    */
-  public record Block(
-      String page, String question, String text, List<Table> table, List<SafeHtml> picture) {
-    Block(String page, String question, String text, List<Table> table) {
-      this(page, question, text, table, List.of());
-    }
-  }
-
-  public record Table(String name, List<String> heads, List<Row> rows) {}
-
-  /** A table row, with the number of the page that starts with it, or empty if none does. */
-  public record Row(String page, List<String> cells) {}
+  public record Block(String page, List<PassageView> passages) {}
 
   /**
    * One section of the pack.
    *
    * @param anchor the id of the first section about a case; otherwise empty
-   * @param group its group heading; empty if it has none or it was already shown
+   * @param number its position in the pack, to which the agenda links
    * @param pages its page range
    * @param href the download URL if it is an attached file; otherwise empty
    * @param unfit why an attached file is left out of the pack; empty if it is included
@@ -93,8 +83,7 @@ public record PackPage(
       int number,
       String key,
       String anchor,
-      String group,
-      String title,
+      String heading,
       String from,
       String pages,
       boolean shown,
@@ -112,14 +101,13 @@ public record PackPage(
     boolean progressOnly = !view.readable() || (progress && waits);
     String number = view.cover().number();
     List<Section> sections = new ArrayList<>();
-    String group = "";
     Set<String> cases = new HashSet<>(Set.of(""));
-    for (Part part : progressOnly ? List.<Part>of() : view.parts()) {
-      String groupHeading = part.group().equals(group) ? "" : part.group();
-      group = part.group().isEmpty() ? group : part.group();
-      if (part.shown() || part.place().pages() > 0) {
+    List<Part> parts = progressOnly ? List.of() : view.parts();
+    for (int index = 0; index < parts.size(); index++) {
+      Part part = parts.get(index);
+      if (hasSection(part)) {
         String anchor = cases.add(part.caseReference()) ? anchor(part.caseReference()) : "";
-        sections.add(section(sections.size() + 1, part, anchor, groupHeading, number, layout));
+        sections.add(section(index + 1, part, anchor, number, layout));
       }
     }
     return new PackPage(
@@ -135,9 +123,18 @@ public record PackPage(
         unsent,
         DeclarationLinks.forCases(
             view.caller(), layout.undeclared(), layout.address() + "/" + view.number()),
-        view.cover().frontSheet(),
-        blocks(view.cover().passages(), List.of(), 0, number),
+        PassageView.of(view.cover().passages()),
         sections);
+  }
+
+  /** Page 1 has the agenda, and a case's summary says who sent a nil return. */
+  private static boolean hasSection(Part part) {
+    boolean saidElsewhere =
+        part.place().pages() == 0
+            && part.file().isEmpty()
+            && !part.caseReference().isEmpty()
+            && !part.isSummary();
+    return part.shown() ? !part.isAgenda() && !saidElsewhere : part.place().pages() > 0;
   }
 
   /** Returns the user's note on a section, as its form shows it. */
@@ -171,12 +168,11 @@ public record PackPage(
   }
 
   private static Section section(
-      int at, Part part, String anchor, String group, String number, PackPageLayout layout) {
+      int at, Part part, String anchor, String number, PackPageLayout layout) {
     return new Section(
         at,
         part.key(),
         anchor,
-        group,
         part.shown() ? part.title() : "Paper not available",
         part.from(),
         pages(part.place(), number),
@@ -187,7 +183,7 @@ public record PackPage(
         part.place().remarksAndNotes(),
         part.shown() && !part.caseReference().isEmpty(),
         part.note(),
-        blocks(part.passages(), part.place().marks(), part.place().first(), number));
+        blocks(part, number));
   }
 
   /** Returns the download URL of the original file in its case or meeting. */
@@ -210,74 +206,43 @@ public record PackPage(
         : number.replaceFirst("age$", "ages") + " " + place.first() + " to " + last;
   }
 
-  /** Converts passages to blocks without page numbers. */
-  public static List<Block> blocks(List<Passage> passages) {
-    return blocks(passages, List.of(), 0, "");
-  }
-
-  private static List<Block> blocks(
-      List<Passage> passages, List<Integer> marks, int first, String number) {
-    List<Block> blocks = new ArrayList<>();
+  /** Divides a part where its pages start. Answers may have been erased since they were counted. */
+  private static List<Block> blocks(Part part, String number) {
+    List<Integer> marks = part.place().marks();
+    IntUnaryOperator pageAt =
+        at -> marks.isEmpty() ? part.place().first() : marks.get(Math.min(at, marks.size() - 1));
+    Map<Integer, List<Passage>> byPage = new TreeMap<>();
     int at = 0;
-    for (Passage passage : passages) {
-      int from = at;
-      if (passage instanceof Passage.Words words) {
-        blocks.add(
-            new Block(pageBreakLabel(marks, from, first, number), "", words.text(), List.of()));
-      } else if (passage instanceof Passage.Heading heading) {
-        blocks.add(
-            new Block(pageBreakLabel(marks, from, first, number), heading.text(), "", List.of()));
-      } else if (passage instanceof Passage.Points points) {
-        String text = String.join("\n", points.texts());
-        blocks.add(new Block(pageBreakLabel(marks, from, first, number), "", text, List.of()));
-      } else if (passage instanceof Passage.Answer answer) {
-        blocks.add(
-            new Block(
-                pageBreakLabel(marks, from, first, number),
-                answer.question(),
-                answer.text(),
-                List.of()));
-      } else if (passage instanceof Passage.Picture picture) {
-        blocks.add(
-            new Block(
-                pageBreakLabel(marks, from, first, number),
-                "",
-                "",
-                List.of(),
-                List.of(new SafeHtml(picture.drawing().toSvg()))));
-      } else if (passage instanceof Passage.Table table) {
-        List<Row> rows =
-            IntStream.range(0, table.rows().size())
-                .mapToObj(
-                    i ->
-                        new Row(
-                            pageBreakLabel(marks, from + i, first, number), table.rows().get(i)))
-                .toList();
-        blocks.add(
-            new Block(
-                "",
-                "",
-                "",
-                List.of(
-                    new Table(
-                        table.name().isEmpty() ? "Table" : table.name(),
-                        table.hasHeads() ? table.heads() : List.of(),
-                        rows))));
-      }
+    for (Passage passage : part.passages()) {
+      int from = 0;
+      do {
+        int page = pageAt.applyAsInt(at + from);
+        int to = from + 1;
+        while (to < passage.anchorCount() && pageAt.applyAsInt(at + to) == page) {
+          to++;
+        }
+        byPage.computeIfAbsent(page, key -> new ArrayList<>()).add(piece(passage, from, to));
+        from = to;
+      } while (from < passage.anchorCount());
       at += passage.anchorCount();
     }
-    return blocks;
+    return byPage.entrySet().stream()
+        .map(
+            page ->
+                new Block(
+                    page.getKey() > part.place().first() ? number + " " + page.getKey() : "",
+                    PassageView.of(page.getValue())))
+        .toList();
   }
 
-  /**
-   * Returns the page label if a new page starts at this position, and otherwise empty. Answers may
-   * have been erased since pagination.
-   */
-  private static String pageBreakLabel(List<Integer> marks, int at, int first, String number) {
-    Optional<Integer> page = at < marks.size() ? Optional.of(marks.get(at)) : Optional.empty();
-    int before = at == 0 || marks.isEmpty() ? first : marks.get(Math.min(at, marks.size()) - 1);
-    return page.filter(pageNumber -> pageNumber > before)
-        .map(pageNumber -> number + " " + pageNumber)
-        .orElse("");
+  /** Returns some of a table's rows, or all of another passage. The section has the heading. */
+  private static Passage piece(Passage passage, int from, int to) {
+    if (passage instanceof Passage.Table table && to - from < table.rows().size()) {
+      return Passage.Table.of(
+          table.name(), table.columns(), IntStream.range(from, to).mapToObj(table::row).toList());
+    }
+    return passage instanceof Passage.Labelled labelled
+        ? new Passage.Labelled(labelled.rows())
+        : passage;
   }
 }

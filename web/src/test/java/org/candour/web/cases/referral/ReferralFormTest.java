@@ -142,8 +142,9 @@ class ReferralFormTest {
             .command();
     SentReferral sent = new SentReferral(referral, fixture.framework, List.of());
 
-    assertThat(sent.namedParts().toString()).contains("Address: Mill Row", "Elm Way");
-    assertThat(sent.partsToCirculate().toString())
+    assertThat(sent.namedParts().stream().map(SentReferral.Part::answers).toList().toString())
+        .contains("Address: Mill Row", "Elm Way");
+    assertThat(sent.partsToCirculate().stream().map(SentReferral.Part::answers).toList().toString())
         .contains("Name: Sam")
         .doesNotContain("Mill Row", "Elm Way");
     assertThat(draftedFamily(fixture.view(), true)).contains("Name:").doesNotContain("Address:");

@@ -18,9 +18,9 @@ import org.candour.application.meetings.packs.PackView;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.application.meetings.packs.PackView.Progress;
 import org.candour.document.write.pdf.Booklet.Place;
-import org.candour.document.write.pdf.FrontSection;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Remark;
+import org.candour.document.write.pdf.TableLayout;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.junit.jupiter.api.DisplayName;
@@ -38,12 +38,18 @@ class PackPageTest {
             "Pack for <b>",
             "OFFICIAL-SENSITIVE",
             "Page",
-            List.of(new Passage.Words("Hi.")),
+            "Panel",
+            "",
             List.of(
-                new FrontSection(
-                    "Robin <u>",
-                    true,
-                    List.of(new FrontSection.Line("Police", "Not received", true)))));
+                new Passage.Words("Robin <u>"),
+                Passage.Table.of(
+                    "Agenda",
+                    List.of(
+                        TableLayout.Column.left("Paper", 90), TableLayout.Column.right("Page", 10)),
+                    List.of(
+                        TableLayout.Row.of(
+                            TableLayout.Cell.of("Returns"),
+                            TableLayout.Cell.of("3").linkedTo(0))))));
     PackView view =
         new PackView(
             CASE.caller(),
@@ -79,7 +85,7 @@ class PackPageTest {
   }
 
   @Test
-  void opens_with_the_front_sheet_and_says_how_a_printed_file_differs() {
+  void opens_with_the_agenda_and_says_how_a_printed_file_differs() {
     Place simplified =
         new Place(3, 1, List.of(), Optional.empty(), Set.of(Remark.SIMPLIFIED), List.of());
 
@@ -87,7 +93,7 @@ class PackPageTest {
 
     assertThat(page)
         .containsSubsequence(
-            "Robin &lt;u&gt;", "Police", "Not received", "Contents", "The layout is simplified");
+            "Robin &lt;u&gt;", "href=\"#part-1\"", "id=\"part-1\"", "The layout is simplified");
   }
 
   @Test
@@ -108,7 +114,7 @@ class PackPageTest {
             part(new Place(6, 2, List.of(), Optional.empty()), false));
     assertTrue(page.contains("Pages 3 to 5"), page);
     assertTrue(page.contains("\">Page 4</p>"), page);
-    assertTrue(page.contains("<span class=\"app-sub\">Page 5</span>2"), page);
+    assertThat(page).containsSubsequence(">a</td>", ">Page 5</p>", ">b</td>");
     assertFalse(page.contains(">Page 3<"), "the part says it");
     assertTrue(page.contains("Paper not available"), page);
     assertTrue(page.contains("Download the PDF, 7 pages"), page);
@@ -144,7 +150,7 @@ class PackPageTest {
             List.of(new PackListView.Line(1, MADE, "Ann <b>", 12, 3, Optional.empty())),
             2,
             true,
-List.of("T-7"));
+            List.of("T-7"));
     PackPageLayout layout =
         PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "Packs");
 

@@ -9,8 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.document.write.pdf.FrontSection;
+import org.candour.application.cases.papers.DeclaredMeanings;
+import org.candour.application.cases.papers.PaperSubjects;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
@@ -21,7 +26,7 @@ import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.Test;
 
 /** Is in this module because it needs a case under a bundled framework. */
-class CaseFrontSheetTest {
+class PackSummaryTest {
   @Test
   void warns_of_an_earlier_national_date() {
     Value aware = day("2026-02-12");
@@ -29,18 +34,7 @@ class CaseFrontSheetTest {
         CasePageFixture.withStep("mk-together", "national-panel-outcome")
             .referredWith(Map.of("incident-on", aware, "council-aware", aware))
             .view();
-    CaseFrontSheet sheet =
-        new CaseFrontSheet(
-            view,
-            view.assessment().reviews().get(0),
-            CasePageFixture.NOW,
-            Optional.empty(),
-            List.of(),
-            RestrictedWords.NONE);
-
-    assertThat(sheet.sections(Map.of()))
-        .flatExtracting(FrontSection::lines)
-        .anyMatch(line -> line.warning() && line.text().equals("5 March 2026"));
+    assertThat(row(view, "National deadline")).contains("5 March 2026");
   }
 
   @Test
@@ -60,7 +54,8 @@ class CaseFrontSheetTest {
             new FamilyEvent.SubjectRecorded("relative-1", Map.of()));
     assertThat(safety(fixture.with(died(true))))
         .as("while a sibling lives")
-        .startsWith("Before the death: Invented");
+        .startsWith("Invented")
+        .endsWith(", before the death");
   }
 
   @Test
@@ -89,34 +84,42 @@ class CaseFrontSheetTest {
   }
 
   private static String safety(CasePageFixture fixture) {
-    CaseView view = fixture.view();
+    return row(fixture.view(), "Safety");
+  }
+
+  private static String row(CaseView view, String label) {
     List<PackedPart> referrals =
         view.referrals().all().stream()
             .map(
                 referral ->
                     new PackedPart(
-                        "case/" + referral.sequence(),
-                        "case",
+                        view.id() + "/" + referral.sequence(),
+                        view.id(),
                         "",
                         "",
                         "",
                         "",
                         List.of(),
-                        Optional.empty(),
-                        PackedPart.Use.LINKED))
+                        Optional.empty()))
             .toList();
-    return new CaseFrontSheet(
+    PackSummary summary =
+        new PackSummary(
             view,
             view.assessment().reviews().get(0),
             CasePageFixture.NOW,
-            Optional.empty(),
+            List.of(),
             referrals,
-            new RestrictedWords(Set.of(), Set.of("quince lane"), Set.of()))
-        .sections(Map.of()).stream()
-            .flatMap(section -> section.lines().stream())
-            .filter(line -> line.label().equals("Present safety"))
-            .findFirst()
-            .orElseThrow()
-            .text();
+            PaperSubjects.of(view, view.history(), DeclaredMeanings.current(view.frameworks())),
+            new RestrictedWords(Set.of(), Set.of("quince lane"), Set.of()));
+    return summary.passages(Map.of()).stream()
+        .filter(Passage.Labelled.class::isInstance)
+        .flatMap(passage -> ((Passage.Labelled) passage).rows().stream())
+        .filter(row -> row.label().equals(label))
+        .flatMap(
+            row ->
+                Stream.concat(
+                    row.passages().stream().flatMap(PlainPassages::texts),
+                    Stream.of(row.note()).filter(note -> !note.isEmpty())))
+        .collect(Collectors.joining(" "));
   }
 }

@@ -1,0 +1,135 @@
+package org.candour.application.meetings.packs;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.candour.application.cases.files.FileView;
+import org.candour.document.worker.FileContent;
+import org.candour.document.write.pdf.Booklet;
+import org.candour.document.write.pdf.Booklet.Body;
+import org.candour.document.write.pdf.Booklet.Place;
+import org.candour.document.write.pdf.Booklet.UnprintableReason;
+import org.candour.document.write.pdf.Letterhead;
+import org.candour.document.write.pdf.Remark;
+
+/**
+ * Turns a pack's parts into a booklet, on new pages or on those that are stored.
+ *
+ * @param files gives the content of an attached file
+ */
+record PackBooklet(
+    PackParts papers,
+    PackRow pack,
+    String creator,
+    Letterhead letterhead,
+    Function<FileView, FileContent> files) {
+
+  private static final String WITHHELD =
+      "You do not have access to this paper, or it has been erased. It is left blank so that the page numbers match other copies.";
+
+  /**
+   * Returns a booklet whose parts take the pages that they need.
+   *
+   * @param old the layout that this replaces, which gives the room for any part that is withheld
+   */
+  Booklet onNewPages(Optional<PackLayout> old) {
+    Map<String, Place> before = new HashMap<>();
+    old.ifPresent(layout -> layout.slots().forEach(slot -> before.put(slot.key(), slot.place())));
+    List<Booklet.Part> parts = new ArrayList<>();
+    for (int i = 0; i < papers.keys().size(); i++) {
+      Optional<Place> place = Optional.ofNullable(before.get(papers.keys().get(i)));
+      Optional<PackedPart> part = papers.at(i);
+      if (part.isEmpty()) {
+        parts.add(withheld(place.map(Place::pages).orElse(0)));
+      } else if (!isPrinted(part.get()) || place.flatMap(Place::unfit).isPresent()) {
+        parts.add(unprinted(place.flatMap(Place::unfit).orElse(UnprintableReason.TRANSCRIBED)));
+      } else {
+        boolean runsOn =
+            IntStream.range(i + 1, papers.keys().size())
+                .mapToObj(papers::at)
+                .filter(next -> next.map(PackBooklet::isPrinted).orElse(true))
+                .findFirst()
+                .flatMap(next -> next)
+                .filter(next -> PackParts.runsInto(part.get(), next))
+                .isPresent();
+        parts.add(printed(part.get(), 0, true).runningOn(runsOn));
+      }
+    }
+    return booklet(parts, 0, old.isPresent());
+  }
+
+  /** A file that was left out stays out, even if a smaller copy would have room for it. */
+  Booklet on(PackLayout layout) {
+    List<Booklet.Part> parts = new ArrayList<>();
+    int runStart = 0;
+    for (int i = 0; i < layout.slots().size(); i++) {
+      Place place = layout.slots().get(i).place();
+      if (place.pages() == 0) {
+        parts.add(unprinted(place.unfit().orElseThrow()));
+        continue;
+      }
+      runStart = runStart == 0 ? place.first() : runStart;
+      int pages = place.first() + place.pages() - runStart;
+      parts.add(
+          papers
+              .at(i)
+              .map(part -> printed(part, pages, !place.remarks().contains(Remark.SIMPLIFIED)))
+              .orElseGet(() -> withheld(pages))
+              .withHeight(place.height()));
+      runStart = place.height() > 0 ? runStart : 0;
+    }
+    return booklet(parts, layout.frontPages(), layout.repaged());
+  }
+
+  private static boolean isPrinted(PackedPart part) {
+    return part.use() != PackedPart.Use.LINKED && part.use() != PackedPart.Use.MENTIONED;
+  }
+
+  private Booklet booklet(List<Booklet.Part> parts, int coverPages, boolean repaged) {
+    PackCover titles = PackCover.of(papers.content(), pack);
+    Booklet.Cover cover =
+        new Booklet.Cover(
+            Optional.of(letterhead),
+            titles.heading(),
+            titles.subtitle(),
+            places -> PackCover.of(papers, places, pack, creator, repaged).passages(),
+            coverPages);
+    return new Booklet(titles.title(), titles.marking(), titles.number(), cover, parts);
+  }
+
+  private Booklet.Part printed(PackedPart part, int pages, boolean convert) {
+    Body body =
+        part.file()
+            .<Body>map(file -> new Body.Attached(file.file().type(), files.apply(file), convert))
+            .orElseGet(
+                () ->
+                    part.kind() == PackedPart.Kind.SUMMARY
+                        ? new Body.Referring(places -> papers.passages(part, places))
+                        : new Body.Written(part.passages()));
+    return new Booklet.Part(
+        papers.header(Optional.of(part)),
+        papers.pageTitle(part),
+        papers.pageSubtitle(part),
+        body,
+        pages);
+  }
+
+  private static Booklet.Part unprinted(UnprintableReason why) {
+    return new Booklet.Part("", "", "", new Body.Unprinted(why), 0);
+  }
+
+  private Booklet.Part withheld(int pages) {
+    return pages == 0
+        ? unprinted(UnprintableReason.TRANSCRIBED)
+        : new Booklet.Part(
+            papers.header(Optional.empty()),
+            "Not in this copy",
+            "",
+            new Body.Missing(WITHHELD),
+            pages);
+  }
+}

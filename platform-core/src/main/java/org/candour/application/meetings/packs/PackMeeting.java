@@ -1,0 +1,227 @@
+package org.candour.application.meetings.packs;
+
+import org.candour.domain.body.MeetingMode;
+
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.format.TextStyle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.MeetingViewLoader;
+import org.candour.application.meetings.business.AgendaLine;
+import org.candour.application.meetings.business.BusinessPassages;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.Passage.Labelled.Row;
+import org.candour.domain.body.ChairNotSet;
+import org.candour.domain.body.Seat;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.tenancy.PersonNames;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.Invitees;
+import org.candour.engine.meetings.MeetingDetails;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.text.NameComparator;
+
+/**
+ * What page 1 says of a meeting. Its time and place are kept up to date; its agenda, chair and
+ * names are as they were when the pack was created.
+ *
+ * @param arrangements the rows for its time, place and chair
+ * @param invited a row for each agency; empty for a reader who attends for one item only
+ */
+record PackMeeting(
+    String group,
+    String day,
+    List<Row> arrangements,
+    List<Item> items,
+    List<Row> invited,
+    String weekday) {
+
+  /**
+   * One item of the agenda.
+   *
+   * @param key what its papers are listed under
+   * @param name what the head of each of its pages calls it
+   * @param toDecide how the panel on page 1 names it; empty if it is not a decision
+   */
+  record Item(String key, String number, String title, String note, String name, String toDecide) {
+
+    private Item late(boolean isLate) {
+      return isLate
+          ? new Item(
+              key,
+              number,
+              title,
+              ("Added after the pack was sent\n" + note).strip(),
+              name,
+              toDecide)
+          : this;
+    }
+  }
+
+  static PackMeeting of(
+      RequestContext request,
+      MeetingView view,
+      Optional<BusinessView> business,
+      List<PackReview> reviews,
+      Instant made) {
+    MeetingStatus then = new MeetingViewLoader(request).statusAt(view, made).orElse(view.status());
+    Map<String, String> names = request.data().namesAt(made);
+    List<Row> arrangements = new ArrayList<>();
+    arrangements.add(timeAndPlace(view));
+    List<Passage> chairs =
+        chairs(view, then, names).map(Passage.Words::new).collect(Collectors.toList());
+    if (!chairs.isEmpty()) {
+      arrangements.add(new Row("Chair", true, "", chairs));
+    }
+    List<Item> items = new ArrayList<>();
+    for (AgendaLine line : AgendaLine.all(view, business)) {
+      if (line instanceof AgendaLine.OfCase listed && then.item(line.id()).isPresent()) {
+        items.add(ofCase(listed, reviews).late(view.order().isLate(line.id())));
+      } else if (line instanceof AgendaLine.OfBusiness listed && wasRaisedBy(listed, made)) {
+        items.add(ofBusiness(listed, business.orElseThrow()).late(view.order().isLate(line.id())));
+      }
+    }
+    LocalDate day = view.status().startsAt().day();
+    return new PackMeeting(
+        view.status().bodyName(),
+        LondonTime.format(day),
+        arrangements,
+        items,
+        business.isPresent() ? invited(request, view, then, names) : List.of(),
+        day.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.UK));
+  }
+
+  private static boolean wasRaisedBy(AgendaLine.OfBusiness line, Instant made) {
+    return line.item()
+        .item()
+        .raised()
+        .filter(entry -> entry.metadata().recorded().isAfter(made))
+        .isEmpty();
+  }
+
+  private static Item ofCase(AgendaLine.OfCase line, List<PackReview> reviews) {
+    String key = PackReview.item(line.item().caseId(), line.item().review());
+    String name =
+        reviews.stream()
+            .filter(review -> review.item().equals(key))
+            .map(PackReview::name)
+            .findFirst()
+            .orElse(line.label().reference());
+    String inSentence = name.equals(line.label().reference()) ? name : Sentence.uncapitalise(name);
+    String step = line.label().stepName();
+    return new Item(
+        key,
+        line.number(),
+        name + ": " + step,
+        "For decision",
+        inSentence,
+        step + " on " + inSentence);
+  }
+
+  private static Item ofBusiness(AgendaLine.OfBusiness line, BusinessView business) {
+    BusinessView.Item item = line.item();
+    String note =
+        (new BusinessPassages(business).labels(item) + "\n" + item.item().details().summary())
+            .strip();
+    return new Item(line.id(), line.number(), item.title(), note, "", "");
+  }
+
+  private static Row timeAndPlace(MeetingView view) {
+    MeetingDetails details = view.details();
+    List<String> words = new ArrayList<>();
+    if (view.status().startsAt() instanceof AtInstant at) {
+      String until =
+          details.minutes().isEmpty()
+              ? ""
+              : " to " + LondonTime.formatTime(details.end(at.start()));
+      words.add(LondonTime.formatTime(at.start()) + until);
+    }
+    String online = details.place().isEmpty() ? "online" : " and online";
+    String place = details.place() + (details.link().isEmpty() && view.status().mode() != MeetingMode.REMOTE ? "" : online);
+    String label = place.isEmpty() ? "Time" : words.isEmpty() ? "Place" : "Time and place";
+    if (!place.isEmpty()) {
+      words.add(place);
+    }
+    return Row.named(
+        label,
+        new Passage.Words(
+            words.isEmpty() ? "Not recorded" : Sentence.capitalise(String.join(", ", words))));
+  }
+
+  /** Names the recorded or expected chair, or else gives the policy's rule if it has one. */
+  private static Stream<String> chairs(
+      MeetingView view, MeetingStatus then, Map<String, String> names) {
+    Function<PersonId, String> name = person -> PersonNames.nameOf(names, person);
+    if (then.chair().isPresent()) {
+      return then.chair().map(name).stream();
+    }
+    boolean unset =
+        view.framework()
+            .body(then.body())
+            .filter(body -> body.chair() instanceof ChairNotSet)
+            .isPresent();
+    return then.items().stream()
+        .filter(item -> !unset)
+        .map(item -> item.designatedChair().map(name).orElse(Sentence.capitalise(item.chair())))
+        .distinct();
+  }
+
+  private static List<Row> invited(
+      RequestContext request, MeetingView view, MeetingStatus then, Map<String, String> names) {
+    PartnershipData data = request.data();
+    BodyFile bodyFile =
+        data.bodyFile(
+            then.body(), data.bodyJournal(then.body()), Optional.of(then.meeting()), request.now());
+    Set<String> advisory =
+        view.seats().stream()
+            .filter(seat -> !seat.countsOrVotes())
+            .map(Seat::name)
+            .collect(Collectors.toSet());
+    Map<String, List<String>> groups = new TreeMap<>(NameComparator.UK);
+    List<String> advisers = new ArrayList<>();
+List<String> others = new ArrayList<>();
+    for (Invitees.Invitee invitee : new Invitees(bodyFile, then).all()) {
+      Optional<String> agency =
+          data.appointments().agenciesOf(invitee.person(), then.startsAt().day()).stream()
+              .sorted()
+              .map(view.framework().register()::agencyName)
+              .findFirst()
+              .filter(found -> !advisory.containsAll(invitee.seats()));
+      agency
+          .map(found -> groups.computeIfAbsent(found, key -> new ArrayList<>()))
+          .orElse(!invitee.seats().isEmpty() && advisory.containsAll(invitee.seats()) ? advisers : others)
+          .add(PersonNames.nameOf(names, invitee.person()));
+    }
+    List<Row> rows = new ArrayList<>();
+    groups.forEach((agency, people) -> rows.add(people(agency, people)));
+    if (!advisers.isEmpty()) {
+rows.add(people("Advisers", advisers));
+}
+if (!others.isEmpty()) {
+      rows.add(people("Others", others));
+    }
+    return rows;
+  }
+
+  private static Row people(String label, List<String> names) {
+    return Row.named(
+        label, new Passage.Words(Sentence.and(names.stream().sorted(NameComparator.UK).toList())));
+  }
+}
