@@ -11,6 +11,7 @@ import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
@@ -35,7 +36,10 @@ public record ProtectionCarrier(ReferralSource in) {
         .anyMatch(event -> ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event)))) {
       added |= new MarkCarrier(in).follow(caseId, before, after);
       added |= new UnsafeAddressCarrier(in).follow(caseId, before, after);
-      added |= new AllowedPhraseCarrier(in).follow(caseId);
+      // It reads the case again, which most cases need not pay for.
+      if (!ProtectionHistory.of(after).copies().isEmpty()) {
+        added |= new AllowedPhraseCarrier(in).follow(caseId);
+      }
     }
     return added;
   }
