@@ -84,6 +84,16 @@ class NameRedactorTest {
             new Passage.Picture(new Drawing(10, 10, "Reed", List.of())),
             new Passage.Points(List.of("Reed")),
             new Passage.Answer("Reed", "Reed"),
+            new Passage.Outcome("Reed"),
+            new Passage.Urgent("Reed"),
+            new Passage.Closing("Reed"),
+            new Passage.Facts(List.of(new Passage.Facts.Fact("Reed", "Reed"))),
+            new Passage.Labelled(
+                "Reed",
+                "Reed",
+                List.of(
+                    new Passage.Labelled.Row(
+                        "Reed", true, "Reed", List.of(new Passage.Words("Reed"))))),
             new Passage.Table("Reed", List.of("Reed"), List.of(List.of("Reed"))));
     assertThat(passages).hasSameSizeAs(Passage.class.getPermittedSubclasses());
 
