@@ -6,14 +6,16 @@ import static org.candour.deploy.fixture.Values.user;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackTarget;
 import org.junit.jupiter.api.AutoClose;
@@ -29,27 +31,34 @@ class KentPackTest {
 
   @AutoClose private static final DemoFixture demo = DemoFixture.withPeople("kent");
   private static final List<String> PAGES = new ArrayList<>();
+  private static String reference;
+  private static PackTarget target;
 
   @BeforeAll
   static void print() throws IOException {
-    String reference =
-        demo.run(UNIT.partnership(), DemoDataFiles.read("kent-pack").get(0).path("lines"));
+    reference = demo.run(UNIT.partnership(), DemoDataFiles.read("kent-pack").get(0).path("lines"));
     CaseView.MeetingLink meeting = demo.view(UNIT, reference).meetings().get(0);
-    PackTarget target = new PackTarget.OfMeeting(meeting.body(), meeting.meeting());
+    target = new PackTarget.OfMeeting(meeting.body(), meeting.meeting());
     done(demo.packs.make(UNIT, target));
     demo.packPdfs.run("node", true);
+    PAGES.addAll(pages());
+  }
+
+  private static List<String> pages() throws IOException {
+    demo.packs.requestPdf(UNIT, target, 1).orElseThrow();
+    demo.packPdfs.run("node", true);
+    List<String> pages = new ArrayList<>();
     ByteArrayOutputStream pdf = new ByteArrayOutputStream();
     demo.packs.open(UNIT, target, 1).orElseThrow().content().writeTo(pdf);
-    Files.write(
-        Files.createDirectories(Path.of("target/printed")).resolve("kent-pack.pdf"),
-        pdf.toByteArray());
+
     try (PDDocument document = Loader.loadPDF(pdf.toByteArray())) {
       PDFTextStripper text = new PDFTextStripper();
       text.setPageEnd("\f");
       for (String page : text.getText(document).strip().split("\f", -1)) {
-        PAGES.add(page.replaceAll("[\\s\\u00a0]+", " "));
+        pages.add(page.replaceAll("[\\s\\u00a0]+", " "));
       }
     }
+    return pages;
   }
 
   @Test
@@ -87,6 +96,30 @@ class KentPackTest {
     assertThat(PAGES.get(3))
         .containsSubsequence("care leaver", "Officers attended")
         .doesNotContain("2pm");
+  }
+
+  @Test
+  void keeps_its_pages_and_says_so_when_answers_and_events_are_withheld() throws IOException {
+    demo.advance(Duration.ofMinutes(5));
+    var restriction =
+        new ReturnChangeCommand.RestrictReturn(
+            "review-1",
+            "agency-summaries",
+            "kent-police",
+            Set.of("involvement", "key-events"),
+            Set.of());
+    done(demo.casework.returnRequests().change(UNIT, reference, restriction, CommandOptions.now()));
+
+    List<String> copy = pages();
+
+    assertThat(copy).hasSameSizeAs(PAGES);
+    assertThat(copy.get(3))
+        .contains("Part of this return is withheld", "care leaver")
+        .doesNotContain("punched");
+    assertThat(copy.get(4))
+        .contains("Some events are withheld", "Strategy discussion")
+        .doesNotContain("punched");
+    assertThat(PAGES.get(4)).doesNotContain("withheld");
   }
 
   /** The police list two events 60 days apart. The GP's visit between them is only in an answer. */

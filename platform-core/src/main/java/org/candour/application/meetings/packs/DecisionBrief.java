@@ -24,10 +24,12 @@ record DecisionBrief(CaseView view, List<Step> decisions) {
   Optional<Passage> panel() {
     List<Row> rows = new ArrayList<>();
     for (Step step : decisions) {
-      String who = step.owner().name();
-String asked = (step.owner() instanceof Owner.OfBody ? "The " + who.replaceFirst("^[Tt]he ", "") : Sentence.capitalise(who)) + " is asked to choose one:";
+
       rows.add(
-          Row.named(step.name(), new Passage.RunIn(asked, ""), new Passage.Points(outcomes(step))));
+          Row.named(
+              step.name(),
+              new Passage.RunIn(question(step.owner()), ""),
+              new Passage.Points(outcomes(step))));
     }
     decisions.stream()
         .flatMap(step -> quorum(step).stream())
@@ -62,6 +64,16 @@ String asked = (step.owner() instanceof Owner.OfBody ? "The " + who.replaceFirst
       }
     }
     return passages;
+  }
+
+  /** A group may have a plural name, such as "Safeguarding Partners". */
+  private static String question(Owner owner) {
+    String who =
+        owner instanceof Owner.OfBody
+            ? "The " + owner.name().replaceFirst("^[Tt]he ", "")
+            : Sentence.capitalise(owner.name());
+    boolean plural = who.replaceFirst(" (of|for|on) .*", "").matches(".*[^s]s");
+    return who + (plural ? " are" : " is") + " asked to choose one:";
   }
 
   private static List<String> outcomes(Step step) {

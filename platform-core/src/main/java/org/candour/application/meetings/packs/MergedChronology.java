@@ -98,12 +98,16 @@ record MergedChronology(PackReviewSnapshot of) {
     List<ChronologyEvent> entries = new ArrayList<>();
     Set<Long> from = new TreeSet<>();
     RestrictedContent restricted = RestrictedContent.in(of.view().history());
+    boolean withheld = false;
     for (KnownEntry known : Journal.of(of.view().history()).asOf(of.made()).known()) {
       if (known.isActive()
           && known.event() instanceof StepDone done
           && done.review().equals(of.review().review())) {
         for (Field field : chronologies(done.step())) {
           from.add(known.sequence());
+          withheld |=
+              restricted.covers(known.sequence(), field.id())
+                  && entries(done, field, true).isEmpty();
 
           if (!of.takenBack().contains(known.sequence())) {
             entries.addAll(entries(done, field, restricted.covers(known.sequence(), field.id())));
@@ -117,7 +121,12 @@ record MergedChronology(PackReviewSnapshot of) {
     Passage.Table table =
         new PaperChronology(of.subjects(), of.view().seenSubjects(), of.unsafe())
             .withNotes(NAME, entries);
-    return Optional.of(part("chronology", NAME, from, table).as(PackedPart.Kind.CHRONOLOGY));
+    PackedPart part = part("chronology", NAME, from, table).as(PackedPart.Kind.CHRONOLOGY);
+    return Optional.of(
+        withheld
+            ? part.with(
+                List.of(table, new Passage.Note("Some events are withheld from this copy.")))
+            : part);
   }
 
   private List<Field> chronologies(String step) {

@@ -1,13 +1,7 @@
 package org.candour.application.meetings.packs;
 
-import org.candour.domain.time.EventTime;
 import java.time.Instant;
 import java.time.LocalDate;
-import org.candour.domain.criteria.Meaning;
-import org.candour.application.cases.papers.PaperSubjects;
-import org.candour.domain.criteria.Value;
-
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,16 +12,20 @@ import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.papers.PaperSubjects;
 import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.document.write.pdf.FittedTables;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
+import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Rule;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
@@ -97,10 +95,17 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
   private PackedPart genogram(Genogram genogram) {
     List<Passage> passages = new ArrayList<>(List.of(new Passage.Picture(genogram.drawing())));
     List<String> notes = new ArrayList<>();
-    notes.add("Ages are as at " + LondonTime.format(dayOfAges(snapshot.subjects(), snapshot.made())) + ".");
-    genogram.omissions().forEach(omission -> notes.add(omission.member().displayName() + " is not shown. " + omission.reason()));
+    notes.add(
+        "Ages are as at "
+            + LondonTime.format(dayOfAges(snapshot.subjects(), snapshot.made()))
+            + ".");
+    genogram
+        .omissions()
+        .forEach(
+            omission ->
+                notes.add(omission.member().displayName() + " is not shown. " + omission.reason()));
     passages.add(new Passage.Note(String.join(" ", notes)));
-return snapshot
+    return snapshot
         .part(
             "genogram",
             "Genogram",
@@ -112,12 +117,35 @@ return snapshot
 
   /** A genogram's ages are at the incident, as the summary's are, if there is one exact date. */
   static LocalDate dayOfAges(PaperSubjects subjects, Instant made) {
-    List<Optional<LocalDate>> days = subjects.all().stream()
-        .map(subject -> subject.facts().dateOf(Meaning.INCIDENT_DATE).flatMap(Value::moment).map(EventTime::day)).distinct().toList();
+    List<Optional<LocalDate>> days =
+        subjects.all().stream()
+            .map(
+                subject ->
+                    subject
+                        .facts()
+                        .dateOf(Meaning.INCIDENT_DATE)
+                        .flatMap(Value::moment)
+                        .map(EventTime::day))
+            .distinct()
+            .toList();
     // A subject who was born or died since would be drawn with the wrong age.
-    return days.stream().filter(only -> days.size() == 1).flatMap(Optional::stream)
-        .filter(day -> subjects.all().stream().noneMatch(subject -> subject.member().ageOn(day).isEmpty() || subject.member().diedOn().flatMap(Value::knownDay).filter(died -> died.first().isAfter(day)).isPresent()))
-        .findFirst().orElse(LondonTime.dayOf(made));
+    return days.stream()
+        .filter(only -> days.size() == 1)
+        .flatMap(Optional::stream)
+        .filter(
+            day ->
+                subjects.all().stream()
+                    .noneMatch(
+                        subject ->
+                            subject.member().ageOn(day).isEmpty()
+                                || subject
+                                    .member()
+                                    .diedOn()
+                                    .flatMap(Value::knownDay)
+                                    .filter(died -> died.first().isAfter(day))
+                                    .isPresent()))
+        .findFirst()
+        .orElse(LondonTime.dayOf(made));
   }
 
   private static boolean sendsPack(Step step) {
@@ -274,7 +302,10 @@ return snapshot
     }
     source
         .outcome()
-        .filter(outcome -> rows.isEmpty() || !goesWithoutSaying(source, outcome))
+        .filter(
+            outcome ->
+                (rows.isEmpty() && !hasWithheldAnswers(source))
+                    || !goesWithoutSaying(source, outcome))
         .ifPresent(
             outcome ->
                 rows.add(
@@ -348,7 +379,7 @@ return snapshot
     if (source.referral().isPresent()) {
       String sender = source.referral().get().from();
       return isMatter()
-          ? "Started by " + sender + (source.undated() ? "" : " on " + day(source))
+          ? (source.undated() ? "" : "Started on " + day(source))
           : "From " + sender + (source.undated() ? "" : ", received on " + day(source));
     }
     return (isReturn(source) && !source.undated() ? "Received " : "") + day(source);

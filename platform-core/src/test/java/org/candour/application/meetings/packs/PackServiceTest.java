@@ -230,15 +230,15 @@ class PackServiceTest {
     }
 
     void attaches(String name) throws IOException {
-attaches(name, 2);
-}
+      attaches(name, 2);
+    }
 
-void attaches(String name, int pages) throws IOException {
+    void attaches(String name, int pages) throws IOException {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       try (PDDocument pdf = new PDDocument()) {
         for (int page = 0; page < pages; page++) {
-pdf.addPage(new PDPage());
-}
+          pdf.addPage(new PDPage());
+        }
         pdf.save(out);
       }
       done(
@@ -298,8 +298,8 @@ pdf.addPage(new PDPage());
   @Test
   void lists_a_file_that_it_cannot_print_with_the_reason(TestStore db) throws IOException {
     Fixture ground = Fixture.on(db);
-ground.attaches("Long.pdf", 501);
-ground.makes();
+    ground.attaches("Long.pdf", 501);
+    ground.makes();
 
     assertThat(ground.text("manager", 1, 1, 1))
         .contains("Attachment: Long.pdf", "Not printed. It has too many pages.");
