@@ -45,7 +45,7 @@ class KentPackTest {
   }
 
   private static List<String> pages() throws IOException {
-    demo.packs.requestPdf(UNIT, target, 1).orElseThrow();
+    assertThat(demo.packs.requestPdf(UNIT, target, 1)).isPresent();
     demo.packPdfs.run("node", true);
     List<String> pages = new ArrayList<>();
     ByteArrayOutputStream pdf = new ByteArrayOutputStream();

@@ -1,5 +1,7 @@
 package org.candour.deploy.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -133,12 +135,12 @@ final class ReleasedPapers {
   }
 
   String pack(PackTarget target) throws IOException {
-    packs.requestPdf(MANAGER, target, 1).orElseThrow();
+    assertThat(packs.requestPdf(MANAGER, target, 1)).isPresent();
     packPdfs.run("test", false);
     ByteArrayOutputStream pdf = new ByteArrayOutputStream();
     packs.open(MANAGER, target, 1).orElseThrow().content().writeTo(pdf);
-    
-return textOfPdf(pdf.toByteArray());
+
+    return textOfPdf(pdf.toByteArray());
   }
 
   private String asPdf(GeneratedPaper paper) throws IOException {

@@ -26,6 +26,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.meetings.packs.PackView;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
@@ -437,7 +438,10 @@ final class UnfoldingCase {
                 pack ->
                     pack.parts().stream()
                         .filter(PackView.Part::isSummary)
-                        .forEach(summary -> checkSafety(whose, PaperText.of(summary.passages()))));
+                        .forEach(
+                            summary ->
+                                checkSafety(
+                                    whose, PaperText.of(PlainPassages.of(summary.passages())))));
       }
     }
   }
