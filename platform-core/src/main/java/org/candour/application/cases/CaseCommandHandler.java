@@ -39,6 +39,7 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
@@ -55,8 +56,11 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.family.CasePeople;
+import org.candour.engine.family.FamilyFields;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.protections.MaskedEdit;
+import org.candour.engine.protections.PersonWarnings;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
@@ -329,7 +333,34 @@ public record CaseCommandHandler(CommandContext context) {
       }
       return withdraw(row, journal, correction);
     }
-    return append(row, journal, events);
+    UpdatedCase updated = append(row, journal, events);
+    requireAddressShown(event, journal.entries(), updated);
+    return updated;
+  }
+
+  /** An answer that asks only for an address to be shown must not succeed while it stays hidden. */
+  private void requireAddressShown(JournalEvent event, Journal before, UpdatedCase after) {
+    Optional<String> member = WarnedAddresses.memberOf(event);
+    PersonWarnings given = PersonWarnings.NONE.after(event.answers());
+    if (member.isEmpty()
+        || given.any()
+        || given.answer().isEmpty()
+        || WarnedAddresses.holdsFacts(event)) {
+      return;
+    }
+    Meanings meanings = context.data().history().meanings();
+    WarnedAddresses was = new WarnedAddresses(before, meanings);
+    if (was.hides(member.get(), Long.MAX_VALUE)
+        && !was.of(member.get()).hidesAddress()
+        && new WarnedAddresses(Journal.of(after.entries()), meanings)
+            .hides(member.get(), Long.MAX_VALUE)) {
+      throw RollbackException.refused(
+          Reason.input(
+                  FamilyFields.HIDE_ADDRESS,
+                  "This address stays hidden, because it may be the same house as one that is hidden for someone else.")
+              .withRemedy(
+                  "Check the protections. If that person lives elsewhere, record their address first."));
+    }
   }
 
   /** Withdraws an entry and, if it is an uploaded return, its original. */

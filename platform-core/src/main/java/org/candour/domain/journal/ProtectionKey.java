@@ -73,6 +73,14 @@ public record ProtectionKey(Type type, String id) {
     return new ProtectionKey(Type.CONFLICT, person.value());
   }
 
+  /** Returns the agency whose answer is restricted; empty for any other protection. */
+  public Optional<String> restrictingAgency() {
+    return Arrays.stream(id.split(":", -1))
+        .skip(2)
+        .findFirst()
+        .filter(agency -> type == Type.RESTRICTED_ANSWER);
+  }
+
   /** Returns the key as pages and programs send it, such as {@code conflict:nina}. */
   public String code() {
     return type.code() + ":" + id;

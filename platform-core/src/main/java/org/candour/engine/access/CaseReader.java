@@ -30,6 +30,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.ContactHandlers;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Authority;
 import org.jspecify.annotations.Nullable;
 
@@ -210,6 +211,18 @@ final class CaseReader {
         .review(task.review())
         .flatMap(review -> review.step(task.step()).filter(step -> hasTask(review, step)))
         .isPresent();
+  }
+
+  /** Returns the restricted text and unsafe addresses that they may not read. */
+  RestrictedContent restricted() {
+    RestrictedContent hidden =
+        RestrictedContent.in(caseFile.journal()).except(this::readsRestricted);
+    // Withholding an address from those who typed it would tell them that it is the unsafe one.
+    return readsAddresses() ? hidden.exceptAddresses() : hidden.exceptAddressesIn(this::isSourceOf);
+  }
+
+  boolean readsAddresses() {
+    return reads(ReviewType.OF_CASE) || handlesContacts();
   }
 
   boolean readsRestricted(ReturnEvent.ReturnRestricted restriction) {

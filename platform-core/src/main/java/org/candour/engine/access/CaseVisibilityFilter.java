@@ -73,7 +73,7 @@ public record CaseVisibilityFilter(
     CaseReader reader = reader();
     BlindSteps blind = new BlindSteps(reader, assessment);
     List<HiddenStep> unseen = blind.hidden();
-    RestrictedContent hidden = restrictedFrom(reader);
+    RestrictedContent hidden = reader.restricted();
     if (unseen.isEmpty() && hidden.quotations().isEmpty()) {
       return filter(reader, assessment, caseFile.journal(), unseen);
     }
@@ -86,20 +86,7 @@ public record CaseVisibilityFilter(
 
   /** Returns the restricted text and unsafe addresses that the person may not read. */
   public RestrictedContent restricted() {
-    return restrictedFrom(reader());
-  }
-
-  private RestrictedContent restrictedFrom(CaseReader reader) {
-    RestrictedContent hidden =
-        RestrictedContent.in(caseFile.journal()).except(reader::readsRestricted);
-    // Withholding an address from those who typed it would tell them that it is the unsafe one.
-    return readsAddresses(reader)
-        ? hidden.exceptAddresses()
-        : hidden.exceptAddressesIn(reader::isSourceOf);
-  }
-
-  private static boolean readsAddresses(CaseReader reader) {
-    return reader.reads(ReviewType.OF_CASE) || reader.handlesContacts();
+    return reader().restricted();
   }
 
   /**
@@ -114,7 +101,7 @@ public record CaseVisibilityFilter(
     AnswerRedactor redactor = new AnswerRedactor(caseFile, now, reader);
     EntryFilter entries = new EntryFilter(reader, now, redactor.shared(), journal);
     Set<Long> restricted = redactor.redactedSequenceNumbers(entries.visible());
-    RestrictedContent hidden = restrictedFrom(reader);
+    RestrictedContent hidden = reader.restricted();
     Journal visible = hidden.removeFrom(redactor.redact(entries.visible(), restricted));
     Set<Long> redacted = union(restricted, entries.redactedSequences());
     hidden.redactedSequences().stream()
@@ -135,7 +122,7 @@ public record CaseVisibilityFilter(
       withheld.add(LEAST_DISCLOSURE);
     }
     // Anyone else has had the whole case's protections applied, and is left with their own words.
-    Journal shown = readsAddresses(reader) ? caseFile.journal().part(visible) : visible;
+    Journal shown = reader.readsAddresses() ? caseFile.journal().part(visible) : visible;
     return new VisibleCase(
         narrowed,
         shown,
@@ -153,7 +140,7 @@ public record CaseVisibilityFilter(
   private Family family(CaseReader reader, Assessment assessment) {
     if (reader.reads(ReviewType.OF_CASE) || reader.handlesContacts()) {
       return Family.of(
-          restrictedFrom(reader).withoutQuotations(caseFile.journal()), assessment.knownAt());
+          reader.restricted().withoutQuotations(caseFile.journal()), assessment.knownAt());
     }
     return reader.isAskedForReturn()
         ? new DeathsForAgency(caseFile, reader, assessment)
@@ -233,7 +220,7 @@ public record CaseVisibilityFilter(
     CaseReader reader = reader();
     BlindSteps blind = new BlindSteps(reader, now);
     Journal journal =
-        restrictedFrom(reader).withoutQuotations(blind.without(blind.hidden(), caseFile.journal()));
+        reader.restricted().withoutQuotations(blind.without(blind.hidden(), caseFile.journal()));
     ActionPlan plan =
         now.plan().isEmpty() ? now.plan() : ActionPlan.of(journal.asOf(now.knownAt()).known());
     ActionOwners owners = ActionOwners.of(caseFile, caseFile.authorityAt(now.about()));

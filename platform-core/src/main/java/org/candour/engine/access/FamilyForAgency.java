@@ -16,7 +16,10 @@ import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.protections.WarnedAddresses;
+import org.candour.engine.validation.Journal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a person who is not a full reader may know of the family: no address that has a safety
@@ -28,8 +31,9 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
 
   /** Leaves out a relative who was removed since, who may have been added by mistake. */
   Family family() {
-    Family now = Family.of(caseFile.journal(), Instant.MAX);
-    Family given = Family.of(untilAnswered(), Instant.MAX);
+    Journal journal = readable();
+    Family now = Family.of(journal, Instant.MAX);
+    Family given = Family.of(untilAnswered(journal), Instant.MAX);
     Predicate<String> unsafe = unsafeAddresses();
     List<FamilyMember> shown =
         given.members().stream()
@@ -38,6 +42,7 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
             .map(
                 member ->
                     unsafe.test(member.id())
+                            || isPartlyWithheld(member.details().get(FamilyFields.ADDRESS))
                         ? member.with(Map.of(FamilyFields.ADDRESS, new Value.NotKnown()))
                         : member)
             .toList();
@@ -52,18 +57,31 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
     if (addresses.isEmpty()) {
       return facts;
     }
-    Facts given = new CaseJournalIndex(Instant.MAX, caseFile.withJournal(untilAnswered())).facts();
+    Facts given =
+        new CaseJournalIndex(Instant.MAX, caseFile.withJournal(untilAnswered(readable()))).facts();
     boolean unsafe = unsafeAddresses().test(Family.SUBJECT);
     Map<String, Value> limited = new HashMap<>(facts);
     for (String id : addresses) {
-      limited.compute(id, (same, value) -> unsafe ? null : given.values().get(id));
+      Value address = given.values().get(id);
+      limited.compute(id, (same, value) -> unsafe || isPartlyWithheld(address) ? null : address);
     }
     return limited;
   }
 
-  private List<JournalEntry> untilAnswered() {
+  private Journal readable() {
+    return reader.restricted().withoutQuotations(caseFile.journal());
+  }
+
+  /** The rest of such an address could still lead to the house, so none of it is shown. */
+  private static boolean isPartlyWithheld(@Nullable Value address) {
+    return address != null
+        && address.open() instanceof Value.Text typed
+        && typed.text().contains(RestrictedWords.MARKER);
+  }
+
+  private List<JournalEntry> untilAnswered(Journal journal) {
     long last = reader.answeredAt().orElse(Long.MAX_VALUE);
-    return caseFile.journal().stream().filter(entry -> entry.sequence() <= last).toList();
+    return journal.stream().filter(entry -> entry.sequence() <= last).toList();
   }
 
   private static FamilyMember corrected(FamilyMember then, FamilyMember now) {

@@ -110,15 +110,15 @@ public final class CaseProtections {
 
   private Optional<Long> uncheckedSince(CaseProtection protection) {
     long kept = history.sequenceOf(protection.key(), Decision.KEEP);
-    Stream<Long> copied =
-        protection.isCopy()
+    Stream<Long> unconfirmed =
+        protection.isCopy() || protection.isReferrersMark(journal)
             ? Stream.concat(
                 Stream.of(
                     protection.setBy().sequence(),
                     history.sequenceOf(protection.key(), Decision.CHECK_AGAIN)),
                 carried(protection).map(JournalEntry::sequence))
             : Stream.empty();
-    return Stream.concat(copied, phrasesOf(protection).stream().map(WithheldPhrase::since))
+    return Stream.concat(unconfirmed, phrasesOf(protection).stream().map(WithheldPhrase::since))
         .filter(sequence -> sequence > kept)
         .min(Comparator.naturalOrder());
   }

@@ -59,6 +59,15 @@ record PhraseFinder(Journal journal, ProtectionHistory history, CaseProtection p
         .forEach(phrase -> repeats.putIfAbsent(phrase, List.of()));
     Set<String> allowed = new TreeSet<>(history.allowed(key));
     repeats.keySet().removeIf(phrase -> phrase.isBlank() || allowed.contains(phrase));
+    // A town is withheld only as part of an address, so it is no phrase of its own.
+    repeats
+        .keySet()
+        .removeIf(
+            phrase ->
+                ADDRESSES.contains(key.type())
+                    && words.localities().contains(phrase)
+                    && !words.contains(phrase)
+                    && RestrictedWords.ofAddress(phrase).isEmpty());
 
     Map<QuotedWords, Long> recordedAt = recordedAt();
     List<WithheldPhrase> phrases = new ArrayList<>();

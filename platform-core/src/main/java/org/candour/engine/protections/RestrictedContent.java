@@ -160,9 +160,14 @@ public final class RestrictedContent {
     return sentences;
   }
 
-  /** Returns where this case, apart from its returns, repeats a related case's sentences. */
-  public List<QuotedWords> repeatsOf(RestrictedWords sentences) {
-    return sentences.isEmpty() ? List.of() : quoted().repeatsOf(sentences);
+  /**
+   * Returns where this case repeats the sentences of a related case's restricted answer, other than
+   * in another agency's return.
+   */
+  public List<QuotedWords> repeatsOf(RestrictedWords sentences, ProtectionKey answer) {
+    return sentences.isEmpty()
+        ? List.of()
+        : quoted().repeatsOf(sentences, answer.restrictingAgency());
   }
 
   /** An agency keeps the use of a file that it sent itself. */

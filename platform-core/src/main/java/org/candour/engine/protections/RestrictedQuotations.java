@@ -186,15 +186,19 @@ final class RestrictedQuotations {
 
   private void collectSentences() {
     Map<String, RestrictedWords> byAddress = new HashMap<>();
-    List<WordIndex> open =
-        texts.stream()
-            .filter(
-                text ->
-                    !restricted.test(text.answer()) && isOwnAccount(text.answer(), firstRestricted))
-            .map(text -> new WordIndex(text.text()))
-            .toList();
+    Map<AnswerText, WordIndex> accounts = new LinkedHashMap<>();
+    texts.stream()
+        .filter(
+            text -> !restricted.test(text.answer()) && isOwnAccount(text.answer(), firstRestricted))
+        .forEach(text -> accounts.put(text, new WordIndex(text.text())));
     for (AnswerText text : texts) {
       if (restricted.test(text.answer())) {
+        Optional<String> agency = agencyOf(text.answer());
+        List<WordIndex> open =
+            accounts.entrySet().stream()
+                .filter(account -> !isSentBy(account.getKey().answer(), agency))
+                .map(Map.Entry::getValue)
+                .toList();
         held.add(
             new Held(
                 text.answer(), original(text.answer()), RestrictedWords.of(text.text(), open)));
@@ -226,14 +230,19 @@ final class RestrictedQuotations {
     held.forEach(
         sentences -> bySource.computeIfAbsent(sentences.source(), source -> words(source::equals)));
     for (AnswerText text : bySource.isEmpty() ? List.<AnswerText>of() : texts) {
-      boolean mayQuote =
-          !restricted.test(text.answer()) && !isOwnAccount(text.answer(), firstRestricted);
-      if ((mayQuote || !addresses.isEmpty()) && !isAddress(text.answer())) {
+      List<AnswerKey> sources =
+          bySource.keySet().stream()
+              .filter(
+                  source ->
+                      addresses.contains(source)
+                          || mayQuote(text.answer(), agencyOf(source), firstRestricted))
+              .toList();
+      if (!sources.isEmpty() && !isAddress(text.answer())) {
         ApparentText apparent = new ApparentText(text.text());
         WordIndex index = new WordIndex(apparent.text());
         bySource.forEach(
             (source, words) -> {
-              if (mayQuote || addresses.contains(source)) {
+              if (sources.contains(source)) {
                 words
                     .in(apparent, index)
                     .forEach(span -> quotations.add(text.quoting(span, source)));
@@ -241,6 +250,24 @@ final class RestrictedQuotations {
             });
       }
     }
+  }
+
+  /** An agency's own returns are no independent source of what it has restricted. */
+  private boolean mayQuote(AnswerKey answer, Optional<String> restrictedBy, long referredBefore) {
+    return !restricted.test(answer)
+        && (!isOwnAccount(answer, referredBefore) || isSentBy(answer, restrictedBy));
+  }
+
+  private boolean isSentBy(AnswerKey answer, Optional<String> agency) {
+    return agency.isPresent() && agency.equals(agencyOf(answer));
+  }
+
+  /** Returns the agency whose return holds an answer. */
+  private Optional<String> agencyOf(AnswerKey answer) {
+    return journal.find(original(answer).place()).map(KnownEntry::event).orElse(null)
+            instanceof ProgressEvent.StepDone done
+        ? done.agency()
+        : Optional.empty();
   }
 
   /** A return, or a referral that came first, says what its author knew independently. */
@@ -274,9 +301,9 @@ final class RestrictedQuotations {
     return quotations.stream().filter(text::holds).toList();
   }
 
-  List<QuotedWords> repeatsOf(RestrictedWords words) {
+  List<QuotedWords> repeatsOf(RestrictedWords words, Optional<String> restrictedBy) {
     return texts.stream()
-        .filter(text -> !restricted.test(text.answer()) && !isOwnAccount(text.answer(), 0))
+        .filter(text -> mayQuote(text.answer(), restrictedBy, 0))
         .flatMap(text -> text.quoting(words))
         .toList();
   }

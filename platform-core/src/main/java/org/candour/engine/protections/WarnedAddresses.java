@@ -50,7 +50,7 @@ public final class WarnedAddresses {
   private static final Value YES = new Value.YesNo(true);
 
   /** One answer about a person, as corrected. */
-  private record Detail(String member, AnswerKey answer, Value value) {}
+  record Detail(String member, AnswerKey answer, Value value) {}
 
   private final List<Detail> addresses = new ArrayList<>();
   private final List<Detail> households = new ArrayList<>();
@@ -60,6 +60,7 @@ public final class WarnedAddresses {
   private final Set<String> warned = new TreeSet<>();
 
   private final Set<Whereabouts> covered = new LinkedHashSet<>();
+  private final VacatedHouses vacated;
 
   public WarnedAddresses(Journal journal, Meanings meanings) {
     this(journal.whole(), (Predicate<String>) fact -> meanings.of(fact).locatesSubject());
@@ -141,10 +142,18 @@ public final class WarnedAddresses {
 
   private WarnedAddresses(Journal journal, Predicate<String> isAddressFact) {
 
+    List<Whereabouts> recorded =
+        journal
+            .active(ProtectionsRecorded.class)
+            .flatMap(entry -> entry.addresses().stream())
+            .toList();
+    Set<AnswerKey> known = recorded.stream().map(Whereabouts::answer).collect(Collectors.toSet());
     for (Detail detail : journal.active().flatMap(WarnedAddresses::details).toList()) {
       String field = detail.answer().field();
       boolean fact = holdsFacts(journal.find(detail.answer().place()).orElseThrow().event());
-      if (fact ? isAddressFact.test(field) : ADDRESSES.contains(field)) {
+      if (fact
+          ? isAddressFact.test(field) || known.contains(detail.answer())
+          : ADDRESSES.contains(field)) {
         addresses.add(detail);
       } else if (!fact && field.equals(FamilyFields.HOUSEHOLD)) {
         households.add(detail);
@@ -154,14 +163,14 @@ public final class WarnedAddresses {
     journal.active(FurtherReferralEvent.AboutPerson.class).forEach(this::followFamily);
     people.keySet().stream().filter(person -> of(person).hidesAddress()).forEach(warned::add);
     carriedIn(journal).findAny().ifPresent(entry -> warned.add(IN_ANOTHER_CASE));
-    journal
-        .active(ProtectionsRecorded.class)
-        .flatMap(recorded -> recorded.addresses().stream())
-        .filter(recorded -> warned.contains(recorded.member()))
-        .forEach(covered::add);
+    recorded.stream().filter(address -> warned.contains(address.member())).forEach(covered::add);
+    vacated = new VacatedHouses(journal, addresses, households, this::of);
     for (String member : warned) {
       addressesOf(member, Long.MAX_VALUE).forEach(address -> cover(address, member));
       coverHousehold(member);
+      vacated
+          .releasedFrom(member)
+          .forEach(address -> covered.remove(new Whereabouts(address.answer(), member)));
       coverSamePlaces(member);
     }
   }
@@ -223,6 +232,28 @@ public final class WarnedAddresses {
         .collect(Collectors.toSet());
   }
 
+  /** Returns the addresses that are hidden because of one person, each as it was typed. */
+  public List<String> hiddenFor(String person) {
+    return addresses.stream()
+        .filter(address -> isCovered(address, person))
+        .map(WarnedAddresses::text)
+        .filter(text -> !text.isBlank())
+        .distinct()
+        .toList();
+  }
+
+  /** Whether the business unit has answered that a house of someone's household is safe to show. */
+  public boolean isReleased(String address) {
+    return warned.stream()
+        .flatMap(member -> vacated.releasedFrom(member).stream())
+        .anyMatch(released -> text(released).equals(address));
+  }
+
+  /** Whether a person whose address is hidden may live at an address. */
+  public boolean mayLiveAt(String person, String address) {
+    return vacated.mayLiveAt(person, address);
+  }
+
   /** Whether a person's address is protected, either now or as it stood at an entry. */
   public boolean hides(String member, long asAt) {
     return warned.contains(member)
@@ -267,7 +298,7 @@ public final class WarnedAddresses {
     }
   }
 
-  private static String text(Detail address) {
+  static String text(Detail address) {
     return address.value() instanceof Value.Text typed ? typed.text() : "";
   }
 
@@ -285,7 +316,7 @@ public final class WarnedAddresses {
     return latest(addresses, asAt).filter(address -> address.member().equals(member));
   }
 
-  private static Stream<Detail> latest(List<Detail> details, long asAt) {
+  static Stream<Detail> latest(List<Detail> details, long asAt) {
     Map<List<String>, Detail> latest = new LinkedHashMap<>();
     details.stream()
         .filter(detail -> detail.answer().place() <= asAt)

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.ServiceEntries;
@@ -27,6 +28,7 @@ import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
 import org.candour.domain.journal.ProtectionEvent.Source;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.cases.CaseLinks;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
@@ -45,7 +47,8 @@ record MarkCarrier(ReferralSource in) {
 
   /** The words of a safety warning stay in their own case. */
   private static final Value WARNING =
-      new Value.Text("Another case has a safety warning for this person.");
+      new Value.Text(
+          "Another case has a safety warning for this person. Ask the business unit before you make contact.");
 
   /** One person in one case. */
   private record Person(String caseId, String member, PersonMarks marks) {
@@ -57,6 +60,8 @@ record MarkCarrier(ReferralSource in) {
   /** Follows a change to a case, and returns whether that added entries to it. */
   boolean follow(String caseId, Journal before, Journal after) {
     List<CaseSubject> known = people(caseId, before).stream().map(FamilyMember::identity).toList();
+    boolean changed = !CaseLinks.in(after.subList(before.size(), after.size())).isEmpty();
+    Map<String, Predicate<String>> newlySet = new HashMap<>();
     boolean added = false;
     for (FamilyMember member : people(caseId, after)) {
       PersonMarks was = new PersonMarks(before, member.id());
@@ -68,11 +73,14 @@ record MarkCarrier(ReferralSource in) {
       // A later mark or warning asks again whether the address is hidden.
       Predicate<String> isNew =
           detail -> set.contains(detail) || (detail.equals(HIDE) && !set.isEmpty());
+      newlySet.put(member.id(), isNew);
       if (!known.contains(member.identity()) || !set.isEmpty()) {
+        changed = true;
         added |= exchange(now, member, isNew);
       }
     }
-    return added;
+    // One new person can show that two cases are related, which affects everyone else in them.
+    return (changed && exchangeWithRelated(caseId, after, newlySet)) || added;
   }
 
   /** Catches up with a case, in which nothing counts as newly set. */
@@ -80,6 +88,51 @@ record MarkCarrier(ReferralSource in) {
     for (FamilyMember member : people(caseId, journal)) {
       exchange(person(caseId, member, journal), member, detail -> false);
     }
+    exchangeWithRelated(caseId, journal, Map.of());
+  }
+
+  /** In cases that are known to be related, a name is enough unless the dates of birth differ. */
+  private boolean exchangeWithRelated(
+      String caseId, Journal journal, Map<String, Predicate<String>> newlySet) {
+    List<FamilyMember> members = people(caseId, journal);
+    boolean added = false;
+    for (CaseRow row : related(caseId, journal)) {
+      Journal theirs = in.data().cases().file(row).journal();
+      for (FamilyMember same : people(row.id(), theirs)) {
+        for (FamilyMember member : members) {
+          CaseSubject identity = member.identity();
+          if (!identity.wasBornOnSameDay(same.identity())
+              && identity.isSamePerson(same.identity())) {
+            Predicate<String> isNew = newlySet.getOrDefault(member.id(), detail -> false);
+            carry(person(caseId, member, journal), isNew, row.id(), same);
+            added |= carry(person(row.id(), same, theirs), detail -> false, caseId, member);
+          }
+        }
+      }
+    }
+    return added;
+  }
+
+  /** Returns the related cases that share a name with this one, if either has had a warning. */
+  private List<CaseRow> related(String caseId, Journal journal) {
+    boolean warns = WarnedAddresses.everWarned(journal);
+    Set<String> warned =
+        in
+            .tx()
+            .repository(DisclosureRepository.class)
+            .marked(in.partnership(), CaseAccessProjection.WARNED)
+            .stream()
+            .map(CaseRow::id)
+            .collect(Collectors.toSet());
+    if (!warns && warned.isEmpty()) {
+      return List.of();
+    }
+    ConflictCarrier cases = new ConflictCarrier(in);
+    CaseRow here = cases.row(caseId);
+    return cases.sharingPartOfName(cases.peopleIn(here)).stream()
+        .filter(row -> warns || warned.contains(row.id()))
+        .filter(row -> new RestrictionCarrier(in).relation(row, here).isPresent())
+        .toList();
   }
 
   private boolean exchange(Person here, FamilyMember member, Predicate<String> isNew) {

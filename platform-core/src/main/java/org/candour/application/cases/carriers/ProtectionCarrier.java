@@ -11,6 +11,7 @@ import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.cases.CaseLinks;
 import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.WarnedAddresses;
@@ -31,9 +32,11 @@ public record ProtectionCarrier(ReferralSource in) {
   public boolean follow(String caseId, Journal before, Journal after) {
     boolean added = new RestrictionCarrier(in).follow(caseId, before, after);
     added |= new RestrictedFileCarrier(in).follow(caseId, before, after);
-    if (after.subList(before.size(), after.size()).stream()
-        .map(JournalEntry::event)
-        .anyMatch(event -> ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event)))) {
+    List<JournalEntry> appended = after.subList(before.size(), after.size());
+    if (!CaseLinks.in(appended).isEmpty()
+        || appended.stream()
+            .map(JournalEntry::event)
+            .anyMatch(event -> ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event)))) {
       added |= new MarkCarrier(in).follow(caseId, before, after);
       added |= new UnsafeAddressCarrier(in).follow(caseId, before, after);
       // It reads the case again, which most cases need not pay for.

@@ -158,9 +158,12 @@ record RestrictionCarrier(ReferralSource in) {
       Source source = original.getKey();
       Journal journal = copies.journalOf(caseId);
       RestrictedWords sentences =
-          isNew.test(source) ? original.getValue() : notRevealed(original.getValue(), journal);
+          isNew.test(source)
+              ? original.getValue()
+              : notRevealed(original.getValue(), source, journal);
       Set<QuotedWords> repeats =
-          new LinkedHashSet<>(RestrictedContent.in(journal).repeatsOf(sentences));
+          new LinkedHashSet<>(
+              RestrictedContent.in(journal).repeatsOf(sentences, source.protection()));
       Set<QuotedWords> missing = new LinkedHashSet<>(repeats);
       List<JournalEvent> further = new ArrayList<>();
       for (KnownEntry known : RestrictedContent.protectedElsewhere(journal).toList()) {
@@ -185,7 +188,8 @@ record RestrictionCarrier(ReferralSource in) {
   }
 
   /** Leaves out each sentence whose copy a person has lifted or allowed in this case. */
-  private static RestrictedWords notRevealed(RestrictedWords sentences, Journal journal) {
+  private static RestrictedWords notRevealed(
+      RestrictedWords sentences, Source source, Journal journal) {
     ProtectionHistory history = ProtectionHistory.of(journal);
     // An earlier release withdrew copies itself, which was nobody's decision.
     Set<Long> withdrawn = new HashSet<>();
@@ -215,7 +219,7 @@ record RestrictionCarrier(ReferralSource in) {
     return sentences.only(
         sentence ->
             narrowed.stream().noneMatch(key -> history.allows(key, sentence))
-                && content.repeatsOf(sentences.only(sentence::equals)).stream()
+                && content.repeatsOf(sentences.only(sentence::equals), source.protection()).stream()
                     .noneMatch(
                         repeat -> lifted.stream().anyMatch(words -> overlap(words, repeat))));
   }

@@ -39,8 +39,12 @@ import org.candour.engine.validation.Journal;
 record UnsafeAddressCarrier(ReferralSource in) {
   private static final String HIDE = FamilyFields.HIDE_ADDRESS;
 
-  /** An address that an original hides. */
-  private record House(String address, Source source) {}
+  /**
+   * An address that an original hides.
+   *
+   * @param own whether its person may live there, and not only their household
+   */
+  private record House(String address, Source source, boolean own) {}
 
   /** Follows a change to a case, and returns whether that added entries to it. */
   boolean follow(String caseId, Journal before, Journal after) {
@@ -91,7 +95,11 @@ record UnsafeAddressCarrier(ReferralSource in) {
       String member = mentioned.getOrDefault(hidden.member(), hidden.member());
       String address = typed.get(hidden.answer());
       if (address != null && new PersonMarks(journal, member).isOriginal(HIDE)) {
-        houses.add(new House(address, Source.inCase(caseId, ProtectionKey.address(member))));
+        houses.add(
+            new House(
+                address,
+                Source.inCase(caseId, ProtectionKey.address(member)),
+                addresses.mayLiveAt(member, address)));
       }
     }
     return houses;
@@ -111,9 +119,11 @@ record UnsafeAddressCarrier(ReferralSource in) {
       String address = typed.getValue();
       boolean wasLifted =
           lifted.stream().anyMatch(house -> PlacePhrases.isSameHouse(house, address));
+      boolean released = addresses.isReleased(address);
       List<ProtectionCarried> sources =
           houses.stream()
               .filter(house -> PlacePhrases.isSameHouse(house.address(), address))
+              .filter(house -> !released || house.own() || isNew.test(house))
               .filter(
                   house -> isNew.test(house) || !(wasLifted || wasLiftedForPerson(house, journal)))
               .map(

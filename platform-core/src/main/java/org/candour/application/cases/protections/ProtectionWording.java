@@ -1,10 +1,13 @@
 package org.candour.application.cases.protections;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.RequestContext;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEvent;
@@ -38,17 +41,47 @@ record ProtectionWording(RequestContext request, CaseView view) {
     };
   }
 
-  static String hidden(ProtectionKey key) {
+  String hidden(CaseProtection protection) {
+    ProtectionKey key = protection.key();
     return switch (key.type()) {
-      case ADDRESS -> "Their address, and any text that repeats it.";
+      case ADDRESS -> hiddenAddresses(key.id());
       case HOUSE -> "This address, and any text that repeats it.";
-      case DO_NOT_CONTACT -> "Nothing is hidden. The mark stops letters and other contact.";
+      case DO_NOT_CONTACT ->
+          "Nothing is hidden. The mark stops letters and other contact."
+              + (protection.isReferrersMark(view.history())
+                  ? " It came with a referral, whose one tick also hides the address. Lift it if they can be contacted. Their address will stay hidden."
+                  : "");
       case SAFETY_WARNING -> "The words of the warning. It is shown before anyone makes contact.";
       case RESTRICTED_ANSWER -> "The answer, and each sentence that repeats it.";
       case RESTRICTED_FILE -> "The file, and any copy of it.";
       case QUOTATION -> "Each sentence that repeats the words.";
       case CONFLICT -> "The whole case.";
     };
+  }
+
+  private String hiddenAddresses(String person) {
+    WarnedAddresses all = addresses();
+    List<String> hidden = all.hiddenFor(person);
+    String sentence =
+        hidden.isEmpty()
+            ? "Their address, and any text that repeats it."
+            : hidden.stream()
+                .map(address -> "“" + address + "”")
+                .collect(
+                    Collectors.joining(
+                        ", ",
+                        "",
+                        ", and any text that repeats " + (hidden.size() == 1 ? "it." : "one.")));
+    return hidden.stream().allMatch(address -> all.mayLiveAt(person, address))
+        ? sentence
+        : sentence
+            + " To show an address where they do not live, change the details of someone who lives there. Then answer No to “"
+            + FamilyFields.HIDE_ADDRESS_FIELD.label()
+            + "”";
+  }
+
+  private WarnedAddresses addresses() {
+    return new WarnedAddresses(Journal.of(view.history()), request.data().history().meanings());
   }
 
   static String hiddenFrom(ProtectionKey key) {
@@ -80,16 +113,27 @@ record ProtectionWording(RequestContext request, CaseView view) {
         .person(member)
         .flatMap(contact -> contact.detail(ContactFields.NAME))
         .or(() -> Optional.of(setBy.textOf(FamilyFields.NAME)).filter(text -> !text.isBlank()))
-        .orElse("A person whose name is not recorded");
+        .orElseGet(
+            () ->
+                isNameErased(member)
+                    ? "A person whose name was erased"
+                    : "A person whose name is not recorded");
+  }
+
+  private boolean isNameErased(String member) {
+    return view.history().stream()
+        .map(entry -> entry.event())
+        .filter(event -> WarnedAddresses.memberOf(event).equals(Optional.of(member)))
+        .map(event -> event.answers().get(FamilyFields.NAME))
+        .anyMatch(name -> name != null && name.open() instanceof Value.Erased);
   }
 
   private String house(ProtectionKey key) {
-    return new WarnedAddresses(Journal.of(view.history()), request.data().history().meanings())
-        .typed().entrySet().stream()
-            .filter(address -> ProtectionKey.house(address.getKey()).equals(key))
-            .map(Map.Entry::getValue)
-            .findFirst()
-            .orElse("An address that has been erased or withdrawn");
+    return addresses().typed().entrySet().stream()
+        .filter(address -> ProtectionKey.house(address.getKey()).equals(key))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse("An address that has been erased or withdrawn");
   }
 
   private String question(ProtectionKey key, ReturnRestricted restriction) {

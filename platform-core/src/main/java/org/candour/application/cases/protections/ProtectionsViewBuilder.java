@@ -66,7 +66,7 @@ record ProtectionsViewBuilder(RequestContext request, OpenedCase opened) {
     return new ProtectionsView.Row(
         protection.key(),
         new ProtectionWording(request, view).subject(protection),
-        ProtectionWording.hidden(protection.key()),
+        new ProtectionWording(request, view).hidden(protection),
         ProtectionWording.hiddenFrom(protection.key()),
         protection.isCopy()
             ? Optional.empty()

@@ -135,6 +135,7 @@ final class PublicReferralHandler {
     } else {
       caseId = transfer.toNewCase(cases, ((PublicReferralCommand.AcceptReferral) command).agency());
     }
+    context.data().savedTexts().discard();
     PublicReferralRow row = view.item().row();
     if (row.held()) {
       moveHold(reference, caseId);

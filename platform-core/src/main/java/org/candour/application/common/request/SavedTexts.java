@@ -36,6 +36,11 @@ public final class SavedTexts {
     }
   }
 
+  /** Forgets the texts so far, because someone other than the caller wrote them. */
+  public void discard() {
+    saved.clear();
+  }
+
   /** Whether any has words that are withheld from others, and whose source the caller may read. */
   boolean anyWithheld(RequestContext request) {
     return saved.stream().anyMatch(text -> isWithheld(text, request))

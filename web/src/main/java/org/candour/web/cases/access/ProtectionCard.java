@@ -2,6 +2,7 @@ package org.candour.web.cases.access;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.protections.ProtectionsView;
 import org.candour.application.cases.protections.ProtectionsView.Phrase;
@@ -10,6 +11,8 @@ import org.candour.application.cases.protections.ProtectionsView.Source;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ProtectionEvent.Ground;
+import org.candour.domain.journal.ProtectionKey;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.HistoryItem;
@@ -24,7 +27,7 @@ import org.candour.web.common.Urls;
  *     a colleague's decision can change while a form is open
  * @param origins where a copy came from; empty for an original, and if that was not recorded
  * @param repeated the phrases that appear elsewhere in the case or have been allowed
- * @param unrepeated the phrases that appear only in their source
+ * @param unrepeated the phrases that appear only in their source, and can be allowed
  * @param copies the cases whose copies can be lifted with it
  */
 public record ProtectionCard(
@@ -63,7 +66,8 @@ public record ProtectionCard(
             .sorted(Comparator.comparing(Phrase::allowed).thenComparing(Phrase::checked))
             .map(phrase -> words(id, phrase, caseUrl))
             .toList(),
-        row.phrases().stream().filter(phrase -> !isListed(phrase)).toList(),
+        // The card gives each address as it was typed, and not every form in which it is sought.
+        row.phrases().stream().filter(phrase -> !isListed(phrase) && phrase.canAllow()).toList(),
         row.copies().stream().map(ProtectionCard::option).toList());
   }
 
@@ -138,10 +142,17 @@ public record ProtectionCard(
 
   /** Returns the unrepeated phrases that can be allowed. */
   public List<Option> allowable() {
-    return unrepeated.stream()
-        .filter(Phrase::canAllow)
-        .map(phrase -> new Option(phrase.text(), phrase.text()))
-        .toList();
+    return unrepeated.stream().map(phrase -> new Option(phrase.text(), label(phrase))).toList();
+  }
+
+  /** The only phrases of an address that can be allowed are the names of streets. */
+  private String label(Phrase phrase) {
+    ProtectionKey.Type type = row.key().type();
+    return type == ProtectionKey.Type.ADDRESS || type == ProtectionKey.Type.HOUSE
+        ? Stream.of(phrase.text().split(" ", -1))
+            .map(Sentence::capitalise)
+            .collect(Collectors.joining(" "))
+        : phrase.text();
   }
 
   /** Whether the card shows a form with this id that asks for a reason. */
