@@ -22,13 +22,19 @@ import org.candour.application.work.worklist.OwnWork;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.tasks.ProtectionTask;
+import org.candour.engine.tasks.Task;
 
 /** The one list of a person's tasks, earliest due first. */
 final class OwnTaskQuery {
   /** The most overdue work that the home page shows. */
   private static final int MAX_PRESSING = 50;
 
+  /** The most checks of protections that it adds. */
+  private static final int MAX_CHECKS = 5;
+
   private final Instant now;
+  private final boolean inBusinessUnit;
   private final OwnWork dated;
   private final TaskQuery inCases;
   private final ReturnApprovalTasks returns;
@@ -39,6 +45,7 @@ final class OwnTaskQuery {
   OwnTaskQuery(HomeQuery home, ReferenceDataCache cache, boolean mailServer) {
     RequestContext request = home.request();
     now = request.now();
+    inBusinessUnit = request.caller().inBusinessUnit();
     dated = new OwnWork(request, home.to(), home.recurring());
     inCases = new TaskQuery(request, home.to());
     returns =
@@ -49,9 +56,7 @@ final class OwnTaskQuery {
                 : List.of());
     others =
         Stream.of(
-                request.caller().inBusinessUnit()
-                    ? new ChaseTasks(inCases).all()
-                    : Stream.<ListedTask>empty(),
+                inBusinessUnit ? new ChaseTasks(inCases).all() : Stream.<ListedTask>empty(),
                 new IncomingTasks(request, home.to(), home.withRows()).all(),
                 returns.additional(),
                 new AdministrationTasks(request, cache, home.withRows(), mailServer).all())
@@ -70,12 +75,26 @@ final class OwnTaskQuery {
         (int)
             Math.max(
                 size, tasks.stream().filter(task -> !task.sortsAt(now).isAfter(tonight)).count());
+    List<ListedTask> rows = new ArrayList<>(slice(tasks, 1, shown));
+    if (inBusinessUnit && undated.total() > 0) {
+      protectionChecks().filter(check -> !rows.contains(check)).forEach(rows::add);
+    }
     return new ListRows.Page<>(
-        slice(tasks, 1, shown),
+        rows,
         1,
-        shown,
+        Math.max(shown, rows.size()),
         others.size() + first.total() + undated.total(),
         first.more() || undated.more());
+  }
+
+  /**
+   * These have no due date, so that they are never late work, but must not wait behind the rest.
+   */
+  private Stream<ListedTask> protectionChecks() {
+    return inCases.ofKinds(Task.Kind.RECHECK).stream()
+        .filter(row -> row.task().step().equals(ProtectionTask.STEP))
+        .limit(MAX_CHECKS)
+        .map(returns::list);
   }
 
   ListRows.Page<ListedTask> page(Due due, int number) {
