@@ -191,6 +191,23 @@ class PublicReferralTest {
   }
 
   @Test
+  void does_not_tell_the_unit_that_the_referrers_words_are_its_own() {
+    FormData answers =
+        desk.answers("He is at 3 Quince Lane.")
+            .with("relative-1-address", "3 Quince Lane")
+            .with("relative-1-do-not-contact", "yes");
+    String referral = done(desk.send(answers)).reference();
+
+    var accepted = desk.execute("mo", new AcceptReferral(referral, Optional.empty()));
+
+    assertThat(desk.caseOf(accepted).withoutRestricted().history().toString())
+        .doesNotContain("Quince");
+    assertThat(accepted)
+        .isInstanceOfSatisfying(
+            Outcome.Done.class, done -> assertThat(done.wordsWithheld()).isFalse());
+  }
+
+  @Test
   void follows_the_policy_on_who_may_refer() {
     String earlier = desk.sent("A fall.");
     desk.changePolicy("      facts: [", "      by: police\n      facts: [");

@@ -166,6 +166,38 @@ class HouseholdAddressTest {
   }
 
   @Test
+  void are_listed_without_the_town_or_an_erased_name(TestStore db) {
+    at = SearchScenario.on(db);
+    var family = new ProtectedFamily(Siblings.in(at.panel(), Northshire.FIRST, at.reference()));
+    family.change("address=3 Quince Lane, Oakby;hide-address=yes");
+    family.note("He is at Quince Lane, Oakby.");
+    assertThat(family.row(ProtectionKey.Type.ADDRESS).phrases())
+        .map(ProtectionsView.Phrase::text)
+        .contains("Quince Lane")
+        .doesNotContain("Oakby");
+    assertThat(family.download()).doesNotContain("Oakby");
+
+    family.in().erase(Siblings.OSCAR);
+
+    assertThat(family.row(ProtectionKey.Type.ADDRESS).subject()).containsIgnoringCase("erased");
+  }
+
+  @Test
+  void are_offered_for_checking_on_a_home_page_that_is_full_of_dated_tasks(TestStore db) {
+    at = SearchScenario.on(db);
+    for (int count = 0; count < 7; count++) {
+      at.refer("Kit Hawthorn", "A fall.");
+    }
+    ProtectedFamily family = family("Ivy Sloe", ROS + FLED);
+    family.note("She is at Quillon Mews.");
+
+    assertThat(at.casework().home().today(at.manager(), false).orElseThrow().tasks().rows())
+        .filteredOn(task -> task.name().equals("Check the protections"))
+        .singleElement()
+        .matches(task -> task.timing().dueBefore().isEmpty());
+  }
+
+  @Test
   void give_the_unit_a_referrers_mark_to_check(TestStore db) {
     at = SearchScenario.on(db);
     String ticked = ROS + "do-not-contact=yes;hide-address=yes";

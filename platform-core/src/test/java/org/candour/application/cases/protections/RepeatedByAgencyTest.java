@@ -86,7 +86,7 @@ class RepeatedByAgencyTest {
     ProtectedFamily source = withMother(at.reference());
     ProtectedFamily byColleague = withMother(at.refer("Kit Sloe", "A fall."));
     ProtectedFamily byPolice = withMother(at.refer("Ash Sloe", "A fall."));
-    at.panel().onCase("manager", source.reference(), Commands.nameAgencies("police"));
+    at.panel().onCase("manager", source.reference(), Commands.nameAgencies("schools"));
     at.panel().onCase("manager", byPolice.reference(), Commands.nameAgencies("police"));
     at.panel().onCase("manager", byColleague.reference(), Commands.nameAgencies("council"));
     new RestrictableReturn(at.panel(), RETURNS, at.reference()).send().restrict("intelligence");
@@ -100,7 +100,7 @@ class RepeatedByAgencyTest {
     assertThat(byPolice.download()).contains(FEARS);
     assertThat(byPolice.rows()).isEmpty();
 
-    send(source, "police");
+    send(source, "schools");
     assertThat(source.download()).as("another agency's own account").contains(FEARS);
   }
 }

@@ -592,6 +592,7 @@ class RedactedCopyTest {
     other.execute(new ContactCommand.ChangeContactDetails("relative-1", warning));
     assertThat(first.view().history().toString()).as("Evie died").doesNotContain("Another case");
     later.execute(new ContactCommand.ChangeContactDetails(Siblings.OSCAR, warning));
-    assertThat(first.view().history().toString()).contains("Another case has a safety warning");
+    assertThat(first.view().history().toString())
+        .contains("Another case has a safety warning", "Ask the business unit before");
   }
 }
