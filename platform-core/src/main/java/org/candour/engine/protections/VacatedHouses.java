@@ -16,7 +16,6 @@ import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
-import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.protections.WarnedAddresses.Detail;
@@ -135,8 +134,7 @@ final class VacatedHouses {
   private boolean livesApart(String person, long asAt) {
     return latest(addresses, person, asAt)
             .anyMatch(address -> !WarnedAddresses.text(address).isBlank())
-        || (!person.equals(Family.SUBJECT)
-            && latest(households, person, asAt).anyMatch(answer -> answer.value().equals(NO)));
+        || latest(households, person, asAt).anyMatch(answer -> answer.value().equals(NO));
   }
 
   /** Returns each address that a person has had while it was hidden. */
