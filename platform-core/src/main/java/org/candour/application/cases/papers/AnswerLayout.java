@@ -166,7 +166,9 @@ public record AnswerLayout(DeclaredMeanings meanings, RestrictedWords unsafe) {
                 point ->
                     TableLayout.Row.of(
                         TableLayout.Cell.of(point.question().label()),
-                        TableLayout.Cell.of(point.text())))
+                        point.value().open().equals(new Value.YesNo(true))
+                            ? TableLayout.Cell.bold(point.text())
+                            : TableLayout.Cell.of(point.text())))
             .toList());
   }
 

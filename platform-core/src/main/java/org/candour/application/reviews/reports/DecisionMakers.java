@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
@@ -115,7 +116,12 @@ record DecisionMakers(ReviewRecord record, ReportLayout layout) {
   /** Only the name is bold, without any "(chair)" that follows it. */
   private static Passage line(List<String> person) {
     String name = person.get(0).split(" \\(", 2)[0];
-    String line = person.stream().filter(cell -> !cell.isEmpty()).collect(Collectors.joining(", "));
+    // A role may already name its agency.
+    String agency = person.get(1).contains(person.get(2)) ? "" : person.get(2);
+    String line =
+        Stream.of(person.get(0), person.get(1), agency)
+            .filter(cell -> !cell.isEmpty())
+            .collect(Collectors.joining(", "));
     return new Passage.RunIn(name, line.substring(name.length()));
   }
 

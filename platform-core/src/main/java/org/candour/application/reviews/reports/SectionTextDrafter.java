@@ -38,7 +38,17 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
   }
 
   ReportText text(ReportTemplate.Section section) {
-    return new ReportText(source(section, this::isCopied), ReportLayout.format(status));
+    return new ReportText(
+        source(section, answer -> isCopied(answer) && !isTabulated(section, answer)),
+        ReportLayout.format(status));
+  }
+
+  /** The table of relatives replaces a referral's own list of them. */
+  private boolean isTabulated(ReportTemplate.Section section, ReviewAnswer answer) {
+    return status.hasSummaryPage()
+        && answer.field().meaning() == Meaning.FAMILY
+        && section.shows().contains(ReportTemplate.Listing.FAMILY)
+        && record.family().members().size() > record.family().subjects().size();
   }
 
   /** Returns the part of a section's text that the answers to its questions do not replace. */
