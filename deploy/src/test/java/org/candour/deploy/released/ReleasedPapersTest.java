@@ -84,7 +84,7 @@ class ReleasedPapersTest {
   /** On that release's policy, the section's only question is about good practice. */
   private static void assertDraftAnalysisHasABox(ReleasedPapers papers) {
     ReportView draft =
-        papers.casework().reports().view(MANAGER, MINUTED_CASE, "review-1").orElseThrow();
+        papers.casework().reports().view(MANAGER, PACKED_CASE, "review-1").orElseThrow();
     Page page = Page.of(draft.caseView().caller(), MenuSection.BUSINESS, "Report");
 
     assertThat(
