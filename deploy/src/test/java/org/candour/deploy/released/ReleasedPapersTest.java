@@ -74,11 +74,17 @@ class ReleasedPapersTest {
         continue;
       }
       softly
-          .assertThat(paper.getValue())
+          .assertThat(withoutPageFurniture(paper.getValue()))
           .as(paper.getKey())
-          .isEqualToNormalizingWhitespace(Files.readString(PAPERS.resolve(paper.getKey())));
+          .isEqualToNormalizingWhitespace(
+              withoutPageFurniture(Files.readString(PAPERS.resolve(paper.getKey()))));
     }
     softly.assertAll();
+  }
+
+  /** New type moves the marking and page numbers, and sets the letterhead on one line. */
+  private static String withoutPageFurniture(String text) {
+    return text.replaceAll("OFFICIAL-SENSITIVE|Page \\d+ of \\d+| · ", " ");
   }
 
   /** On that release's policy, the section's only question is about good practice. */

@@ -28,6 +28,7 @@ import org.candour.engine.reports.ReviewAnswer;
 final class ReportComposer {
   private static final String WHAT_HAPPENED = "What happened";
   private static final int MOST_REPEATED_RECOMMENDATIONS = 3;
+  private static final int LONGEST_SUBTITLE = 80;
 
   private final ReportMaterial material;
   private final List<ReportSection> sections;
@@ -86,15 +87,19 @@ final class ReportComposer {
   }
 
   private String subtitle() {
-    return "For the "
-        + material.template().recipient()
-        + material
-            .record()
-            .recipientReference(material.template())
-            .map(" · Your reference "::concat)
-            .orElse("")
-        + " · Our reference "
-        + material.record().view().reference();
+    String recipient = "For the " + material.template().recipient();
+    String references =
+        material
+                .record()
+                .recipientReference(material.template())
+                .map(theirs -> "Your reference " + theirs + " · ")
+                .orElse("")
+            + "Our reference "
+            + material.record().view().reference();
+    // Left to wrap, a reference would be split at a hyphen.
+    return recipient
+        + (recipient.length() + references.length() > LONGEST_SUBTITLE ? "\n" : " · ")
+        + references;
   }
 
   private List<NarrativePart> narrativeOf(ReportSection section) {

@@ -348,7 +348,7 @@ class ReportServiceTest {
     assertThat(tasks(at, "director")).isEmpty();
     assertThat(at.sendEmails().toString()).doesNotContain("sign off");
     GeneratedPaper paper = at.paper("nurse");
-    assertThat(paper.marking()).doesNotContain("DRAFT");
+    assertThat(paper.style().orElseThrow().draft()).isEmpty();
     assertThat(paper.toString())
         .contains("director, Director of Children", "signed off this report on");
     assertThat(covered(at, "manager"))
@@ -362,7 +362,8 @@ class ReportServiceTest {
 
     assertThat(edited.state()).isEqualTo(State.DRAFT);
     assertThat(edited.status().signOffLapsed()).isTrue();
-    assertThat(at.paper("manager").marking()).contains("DRAFT");
+    assertThat(at.paper("manager").style().orElseThrow().draft())
+        .isEqualTo("Draft: not signed off");
     assertThat(covered(at, "manager")).isEmpty();
   }
 
