@@ -92,25 +92,38 @@ record DecisionMakers(ReviewRecord record, ReportLayout layout) {
     return table(decided).rows().stream().map(row -> row.get(2)).toList();
   }
 
-  /** Returns a row for each decision, with a line for each person who took it. */
+  /** Returns a row for each decision, after any for a meeting that could not agree on it. */
   List<Passage.Labelled.Row> rows(List<StepStatus> decided) {
     List<Passage.Labelled.Row> rows = new ArrayList<>();
     for (StepStatus step : decided) {
-      List<Passage> people =
-          table(List.of(step)).rows().stream().map(DecisionMakers::line).toList();
-      String label =
-          record
-              .answers()
-              .completion(step)
-              .flatMap(entry -> entry.event().basedOnSitting())
-              .map(meeting -> FrameworkNames.body(record.view().framework(), meeting.body()))
-              .orElse(step.step().name());
+      for (DisagreementAccount stage : stages(step)) {
+        String note = LondonTime.formatShort(stage.day()) + "\nDid not agree";
+        stage
+            .disagreement()
+            .sitting()
+            .ifPresent(
+                held ->
+                    rows.add(
+                        row(body(held), note, members(held, stage.disagreement().dissenters()))));
+      }
       String day = step.knownDate().map(when -> LondonTime.formatShort(when.day())).orElse("");
-      if (!people.isEmpty()) {
-        rows.add(new Passage.Labelled.Row(label, true, day, people));
+      for (KnownEntry entry : record.answers().completion(step).stream().toList()) {
+        String label = entry.event().basedOnSitting().map(this::body).orElse(step.step().name());
+        rows.add(row(label, day, deciders(step, entry)));
       }
     }
     return rows;
+  }
+
+  private String body(Sitting meeting) {
+    return FrameworkNames.body(record.view().framework(), meeting.body());
+  }
+
+  /** Someone who holds several seats is listed once. */
+  private static Passage.Labelled.Row row(String label, String note, List<List<String>> people) {
+    Map<String, Passage> lines = new LinkedHashMap<>();
+    people.forEach(person -> lines.putIfAbsent(person.get(0), line(person)));
+    return new Passage.Labelled.Row(label, true, note, List.copyOf(lines.values()));
   }
 
   /** Only the name is bold, without any "(chair)" that follows it. */
