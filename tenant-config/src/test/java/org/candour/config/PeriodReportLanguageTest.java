@@ -2,6 +2,7 @@ package org.candour.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.candour.config.error.FrameworkError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ class PeriodReportLanguageTest {
         .singleElement()
         .satisfies(
             warning -> {
+              assertThat(warning.kind()).isEqualTo(FrameworkError.Kind.SHOWS_NOTHING);
               assertThat(warning.message()).contains("“attendance” shows nothing");
               assertThat(warning.location().path()).endsWith(".shows");
             });

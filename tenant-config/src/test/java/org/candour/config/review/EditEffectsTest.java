@@ -30,10 +30,8 @@ class EditEffectsTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void addingAQuestionKeepsTheMainOneWhetherOrNotItIsWritten(boolean written) {
-    PathwayQuestion main = returnQuestions().get(0);
-    if (!written) {
-      author.without(RETURN + ".asks");
-    }
+    if (!written) { author.without(RETURN + ".asks"); }
+PathwayQuestion main = returnQuestions().get(0);
 
     assertThat(
             save(

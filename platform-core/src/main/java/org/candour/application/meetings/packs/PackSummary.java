@@ -54,7 +54,7 @@ record PackSummary(
     return isCase() ? "Case summary" : "Summary";
   }
 
-  /** Returns text such as "Rapid review AL-1 · Report due by 22 January 2027". */
+  /** Returns the review's name and reference, and when its report is due. */
   String subtitle() {
     return review.type().name()
         + " "

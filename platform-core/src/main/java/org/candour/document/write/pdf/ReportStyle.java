@@ -41,7 +41,7 @@ public record ReportStyle(
    * A case's report or a meeting's minutes. It opens with the title block: the letterhead's name
    * and contact line, the paper's title, and the subtitle. Every page has "Page n of m".
    *
-   * @param header such as "Aldermere Safeguarding Partnership: rapid review report AL-2027-0005"
+   * @param header the partnership's name, the paper's title and its reference
    */
   public static ReportStyle paper(String subtitle, String header) {
     return new ReportStyle(Kind.MARGIN, subtitle, "", Optional.empty(), header, "");
