@@ -11,7 +11,6 @@ import org.candour.application.cases.papers.PaperSubjects;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -110,7 +109,7 @@ final class PackReview {
                 new PackedPart(
                         view.id() + PackedPart.SUMMARY + review.review(),
                         view.id(),
-                        group(),
+                        partsHeading(),
                         found.title(),
                         found.subtitle(),
                         "",
@@ -120,7 +119,7 @@ final class PackReview {
                     .under(item()));
   }
 
-  private String group() {
+  private String partsHeading() {
     return onAgenda.isPresent() ? heading() : "";
   }
 
@@ -147,7 +146,8 @@ final class PackReview {
     // The pack's pages have no room for the labels of a later restriction.
     CaseView packed = view.without(RestrictedContent.in(view.history()).since(made));
     return new ReviewPartsBuilder(
-            PackReviewSnapshot.of(packed, review, group(), made, unsafeAddresses(view), subjects))
+            PackReviewSnapshot.of(
+                packed, review, partsHeading(), made, unsafeAddresses(view), subjects))
         .all(genogram, PackContent.filesInOrder(request, view.id(), packed.history())).stream()
             .map(part -> part.under(item()))
             .toList();
