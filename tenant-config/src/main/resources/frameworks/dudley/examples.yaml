@@ -1252,7 +1252,7 @@ examples:
     from: with-the-board
     given: [{ decide: actions-agreed, option: agreed, present: [adults-board/members] }]
     rows:
-      - { when: { at: 2027-02-28, decide: sab-sign-off, option: signed-off, present: [adults-board/members], answers: { publication-form: full } }, then: { marked: { late: none }, steps: { shared-with-family: open, publication-agreed: open, learning-event: open } } }
+      - { when: { at: 2027-02-28, decide: sab-sign-off, option: signed-off, present: [adults-board/members], answers: { publication-form: full } }, then: { marked: { late: none }, steps: { shared-with-family: open, publication-agreed: open, learning-event: open, interviews: not asked, imrs-returned: not asked } } }
       - { when: { at: 2027-03-01, decide: sab-sign-off, option: signed-off, present: [adults-board/members], answers: { publication-form: summary } }, then: { marked: { late: [DU-H-06], note: [DU-H-17] } } }
       - { when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members], without: publication-form }, then: { refused: [DU-H-18] } }
       - { when: { decide: sab-sign-off, option: signed-off, by: partnership-chair }, then: { refused: [DU-G-02] } }
@@ -1600,7 +1600,7 @@ examples:
       - { when: { do: plan-begun }, then: { refused: [DU-I-11] } }
       - { when: { decide: plan-agreed, option: agreed, by: adults-board/members }, then: { refused: [DU-I-11] } }
       - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members], chair: nobody }, then: { refused: [DU-B-03] } }
-      - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }, then: { steps: { plan-begun: open }, tells: { plan-begun: [the leads of the sub groups] } } }
+      - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }, then: { steps: { plan-begun: open, returns: not asked }, tells: { plan-begun: [the leads of the sub groups] } } }
 
   audit-plan-followed:
     name: The leads report on the plan to the sub group's chair and to the group or board that ratified the findings
@@ -1770,7 +1770,7 @@ examples:
     rules: [DU-M-05, DU-M-06]
     from: practice-draft-submitted
     rows:
-      - { when: { decide: practice-sign-off, option: signed-off, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: changes-needed }, then: { steps: { practice-published: open }, sees: { practice-review-drafts: [west-midlands-police, not housing] } } }
+      - { when: { decide: practice-sign-off, option: signed-off, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: changes-needed }, then: { steps: { practice-published: open, practice-terms: not asked, fuller-information: not asked }, sees: { practice-review-drafts: [west-midlands-police, not housing] } } }
       - { when: { decide: practice-sign-off, option: sent-back, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { practice-draft: open, practice-sign-off: waits, practice-published: waits } } }
       - { when: { decide: practice-sign-off, option: sent-back, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: changes-needed }, then: { refused: [DU-M-06] } }
       - { when: { decide: practice-sign-off, option: signed-off, by: practice-reviewer }, then: { refused: [DU-M-06] } }

@@ -8,7 +8,9 @@ in force from: 2021-02-23
 # The document says "April 2021", so the last day of that month is used.
 to be reviewed by: 2021-04-30
 changes: >-
-  Eighth version. No deadline, decision or notice has changed.
+  Eighth version.
+  Reporting progress every three months, and a delay every month, are now targets, so they are never late.
+  Terms of reference, further information, interviews and management reviews are no longer needed once the report is signed off. Nor are a case file audit's returns once its plan is agreed.
   Page 1 of the report says whether there was abuse or neglect, and whether a national review is needed.
   A chronology no longer asks whether an event is key.
   What an agency says that it holds is marked as its involvement.
@@ -673,6 +675,7 @@ reviews:
         stage: Review
         after: [{ rapid-review: cspr }, national-panel]
         newly required: yes
+        needed until: practice-sign-off
         rule: DU-G-06
         guidance: ["Base the terms of reference on what the Rapid Review found."]
         asks:
@@ -692,6 +695,7 @@ reviews:
         stage: Review
         requests: fuller-returned
         after: [{ rapid-review: [cspr, alternative] }, national-panel]
+        needed until: practice-sign-off
         rule: DU-G-05
         says: More detailed information is requested if the Rapid Review finds potential for learning and decides on a practice review or an alternative review.
         cites: "Framework, Initial Scoping"
@@ -794,7 +798,7 @@ reviews:
       family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [practice-report], rule: DU-S-02, for each: family member }
       reported: { duty: Review reported to the Learning and Improvement Sub Group, task: Report the review to the Learning and Improvement Sub Group, done: Review reported to the Learning and Improvement Sub Group, who: business-manager, after: [practice-report], rule: DU-N-05, tells: learning-group, any number of times: yes, set by case: The framework does not set a deadline. }
       action-plan: { duty: Action plan agreed, task: Agree the action plan, done: Action plan agreed, who: business-manager, after: [practice-report], rule: DU-Q-02, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
-      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ action-plan: agreed }], rule: DU-Q-02, reports on actions: yes, tells: learning-group, limits: [{ every: 3 months, of: action-plan }] }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ action-plan: agreed }], rule: DU-Q-02, reports on actions: yes, tells: learning-group, limits: [{ every: 3 months, of: action-plan, target: yes }] }
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: learning-group, rule: DU-O-11, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: DU-O-11 } } }
       practice-published:
@@ -1343,7 +1347,7 @@ reviews:
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-S-03
         tells: [the adult or their advocate, others who are concerned]
-        limits: [{ every: month, of: the delay, until: sab-sign-off }]
+        limits: [{ every: month, of: the delay, until: sab-sign-off, target: yes }]
         asks:
           progress-told: { name: What were they told about progress?, takes: text, rule: DU-S-03 }
       imrs-asked:
@@ -1371,6 +1375,7 @@ reviews:
         also carries: [DU-S-04]
         stage: Review
         after: [first-meeting]
+        needed until: sab-sign-off
         rule: DU-H-14
         set by case: After the first meeting. The framework does not set a deadline.
       imrs-returned:
@@ -1381,6 +1386,7 @@ reviews:
         who: each involved agency
         stage: Review
         after: [imrs-asked]
+        needed until: sab-sign-off
         rule: DU-L-07
         says: Each agency involved arranges an individual management review by a manager who is independent of the case.
         cites: Framework, Process
@@ -1612,10 +1618,10 @@ reviews:
         says: The Board monitors the actions with the help of the SAR Panel.
         cites: Framework, Process
         level: remind
-        assumed: The SAR Panel reports progress on the actions to the Board. Progress is reported every three months until the plan is finished.
+        assumed: The SAR Panel reports progress on the actions to the Board. Progress is reported every three months, as a target, until the plan is finished.
         tells: [adults-board, learning-group]
         reports on actions: yes
-        limits: [{ every: 3 months, of: actions-agreed }]
+        limits: [{ every: 3 months, of: actions-agreed, target: yes }]
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: learning-group, rule: DU-O-11, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: DU-O-11 } } }
       shared-with-family:
@@ -1895,6 +1901,7 @@ reviews:
         who: each involved agency
         stage: Agency returns
         after: [tool-sent]
+        needed until: plan-agreed
         rule: DU-T-06
         says: No section of the form should be left blank. An agency that holds no information should state this clearly.
         cites: Framework, Multi Agency Case File Audits
@@ -2066,10 +2073,10 @@ reviews:
         says: Sub group leads implement the action plan and report to the chair of the Quality Assurance and Performance Sub Group.
         cites: Framework, Feedback and Reporting
         level: remind
-        assumed: The Business Unit records the leads' updates. Progress is reported every three months until the plan is finished.
+        assumed: The Business Unit records the leads' updates. Progress is reported every three months, as a target, until the plan is finished.
         tells: [quality-assurance-chair, the group or board that ratified the findings]
         reports on actions: yes
-        limits: [{ every: 3 months, of: plan-begun }]
+        limits: [{ every: 3 months, of: plan-begun, target: yes }]
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: quality-assurance-group, rule: DU-O-11, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: DU-O-11 } } }
       on-website:
@@ -2238,7 +2245,7 @@ reviews:
         also carries: [DU-N-03]
         tells: [quality-assurance-chair, the group or board that ratified the findings]
         reports on actions: yes
-        limits: [{ every: 3 months, of: plan-begun }]
+        limits: [{ every: 3 months, of: plan-begun, target: yes }]
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: quality-assurance-group, rule: DU-O-11, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: DU-O-11 } } }
       on-website:
@@ -2563,7 +2570,7 @@ rules:
     says: The adult or their advocate is kept updated if a review is delayed.
     cites: Framework, Timescales
     level: remind
-    assumed: An update is due every month until the Board signs off the report.
+    assumed: An update is sent every month, as a target, until the Board signs off the report.
   - rule: DU-S-04
     says: A Safeguarding Adult Review includes interviews or meetings with key people.
     cites: Framework, Timescales
@@ -2577,7 +2584,7 @@ rules:
     says: Learning is monitored and followed up regularly.
     cites: "Framework, Children's legislation"
     level: remind
-    assumed: A practice review has an action plan, and progress is reported every three months until it is finished.
+    assumed: A practice review has an action plan, and progress is reported every three months, as a target, until it is finished.
   - rule: DU-K-02
     says: The Secretary of State and Ofsted must be notified of the death of a looked-after child.
     cites: Framework, Referral

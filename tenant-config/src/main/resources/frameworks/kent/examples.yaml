@@ -1190,8 +1190,8 @@ examples:
     rows:
       - { then: { options: { report-sign-off: [signed-off, sent-back] } } }
       - { when: { comment on: review-report } }
-      - { when: { decide: report-sign-off, option: signed-off, present: [director-integrated, detective-superintendent, designated-nurse], without: changes-needed }, then: { steps: { report-sign-off: met, final-report: open, method-agreed: not asked } } }
-      - { when: { decide: report-sign-off, option: sent-back, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { draft-report: open, report-sign-off: waits, final-report: waits } } }
+      - { when: { decide: report-sign-off, option: signed-off, present: [director-integrated, detective-superintendent, designated-nurse], without: changes-needed }, then: { steps: { report-sign-off: met, final-report: open, method-agreed: not asked, terms-drafted: not asked, childs-account: not asked, family-invited: open } } }
+      - { when: { decide: report-sign-off, option: sent-back, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { draft-report: open, report-sign-off: waits, final-report: waits, childs-account: open } } }
       - { when: { decide: report-sign-off, option: sent-back, present: [director-integrated, detective-superintendent, designated-nurse], without: changes-needed }, then: { refused: [KE-G-12] } }
       - { when: { decide: report-sign-off, option: signed-off, by: independent-reviewer }, then: { refused: [KE-G-12] } }
       - { when: { do: final-report }, then: { refused: [KE-G-12] } }
@@ -1264,6 +1264,7 @@ examples:
     rows:
       - { then: { due: { KE-N-04: 2026-12-10 } } }
       - { when: { at: 2026-12-10, do: progress-reported }, then: { marked: { late: none } } }
+      - { name: The framework sets no interval so a later report is not late, when: { at: 2027-01-11, do: progress-reported }, then: { marked: { late: none } } }
       - { when: { by: hospitals, do: progress-reported }, then: { refused: [KE-N-04] } }
 
   published-unless:
@@ -1444,8 +1445,8 @@ examples:
     rows:
       - { then: { options: { report-sign-off: [signed-off, sent-back] } } }
       - { when: { comment on: review-report } }
-      - { when: { decide: report-sign-off, option: signed-off, present: [practice-review-group/health], without: changes-needed }, then: { steps: { report-sign-off: met, final-report: open, method-agreed: not asked } } }
-      - { when: { decide: report-sign-off, option: sent-back, present: [practice-review-group/health] }, then: { steps: { draft-report: open, report-sign-off: waits, final-report: waits } } }
+      - { when: { decide: report-sign-off, option: signed-off, present: [practice-review-group/health], without: changes-needed }, then: { steps: { report-sign-off: met, final-report: open, method-agreed: not asked, terms-drafted: not asked, childs-account: not asked, family-invited: open } } }
+      - { when: { decide: report-sign-off, option: sent-back, present: [practice-review-group/health] }, then: { steps: { draft-report: open, report-sign-off: waits, final-report: waits, childs-account: open } } }
       - { when: { decide: report-sign-off, option: sent-back, present: [practice-review-group/health], without: changes-needed }, then: { refused: [KE-G-12] } }
       - { when: { decide: report-sign-off, option: signed-off, by: independent-reviewer }, then: { refused: [KE-G-12] } }
       - { when: { do: final-report }, then: { refused: [KE-G-12] } }
@@ -1537,7 +1538,8 @@ examples:
   the-childs-experience:
     name: The reviewer writes an account of the child's experience
     rules: [KE-S-04, KE-G-08]
-    from: report-finished
+    from: notified
+    given: [{ at: 2026-08-03, reach: draft-report }]
     rows:
       - { then: { steps: { childs-account: open } } }
       - { when: { do: childs-account }, then: { steps: { childs-account: met } } }

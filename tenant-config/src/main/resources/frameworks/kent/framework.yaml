@@ -5,7 +5,9 @@ name: Kent Safeguarding Children Multi-Agency Partnership
 version: 8
 in force from: 2020-03-09
 changes: >-
-  Eighth version. No deadline, decision or notice has changed.
+  Eighth version.
+  Reporting progress every three months is now a target, so it is never late.
+  The terms of reference and the account of the child's experience are no longer needed once the report is signed off.
   Page 1 of the report says whether there was abuse or neglect, whether any impairment is likely to be long-term and whether a national review is needed.
   The report's analysis starts empty, and no longer with the referrer's questions.
   The reasons for a decision also say why there is no further learning, which is no longer a separate question.
@@ -789,6 +791,7 @@ reviews:
         stage: Review
         after: [{ decision: [lcspr, alternative] }]
         newly required: yes
+        needed until: report-sign-off
         rule: KE-G-11
         asks:
           review-terms:
@@ -840,6 +843,7 @@ reviews:
         who: independent-reviewer
         after: [reviewer-commissioned]
         newly required: yes
+        needed until: report-sign-off
         rule: KE-S-04
         asks:
           childs-experience:
@@ -963,10 +967,10 @@ reviews:
         says: The safeguarding partners receive regular reports on agencies' progress against their actions.
         cites: Framework, Recommendations
         level: remind
-        assumed: Progress is reported every three months until the plan is finished.
+        assumed: Progress is reported every three months, as a target, until the plan is finished.
         tells: safeguarding-partner
         reports on actions: yes
-        limits: [{ every: 3 months, of: action-plans }]
+        limits: [{ every: 3 months, of: action-plans, target: yes }]
       staff-briefed:
         duty: Staff briefed on the learning
         task: Brief your staff on the learning
@@ -1382,6 +1386,7 @@ reviews:
         stage: Review
         after: [{ decision: [lcspr, alternative] }]
         newly required: yes
+        needed until: report-sign-off
         rule: KE-G-11
         asks:
           review-terms:
@@ -1433,6 +1438,7 @@ reviews:
         who: independent-reviewer
         after: [reviewer-commissioned]
         newly required: yes
+        needed until: report-sign-off
         rule: KE-S-04
         asks:
           childs-experience:
@@ -1546,7 +1552,7 @@ reviews:
         also carries: [KE-N-02]
         tells: safeguarding-partner
         reports on actions: yes
-        limits: [{ every: 3 months, of: action-plans }]
+        limits: [{ every: 3 months, of: action-plans, target: yes }]
       staff-briefed:
         duty: Staff briefed on the learning
         task: Brief your staff on the learning

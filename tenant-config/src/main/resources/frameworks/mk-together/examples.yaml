@@ -3632,7 +3632,7 @@ examples:
     from: exercise-accepted
     given: [{ reach: practice-tested }]
     rows:
-      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { practice-tested: met } } }
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { practice-tested: met, agency-information: not asked } } }
       - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police], without: what-is-tested }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
 
   exercise-practice-unchanged:

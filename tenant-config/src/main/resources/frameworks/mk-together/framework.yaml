@@ -8,7 +8,9 @@ in force from: 2024-10-01
 # The threshold document is reviewed every year (rule MK-U-01).
 to be reviewed by: 2025-10-01
 changes: >-
-  Eighth version. No deadline, decision or notice has changed.
+  Eighth version.
+  Reporting progress every three months is now a target, so it is never late.
+  A learning exercise's returns are no longer needed once its effect on practice has been tested.
   Page 1 of the report says whether there was abuse or neglect, and whether a national review is needed.
   Good practice has its own section in the report, after the analysis.
   The reasons for the panel's recommendation also say why there is no further learning, which is no longer a separate question.
@@ -1525,11 +1527,11 @@ reviews:
         says: The Delivery Group reports progress on the actions to the Assurance Group.
         cites: Thresholds, Appendix 1
         level: remind
-        assumed: Progress is reported every three months until the plan is finished.
+        assumed: Progress is reported every three months, as a target, until the plan is finished.
         also carries: [MK-N-05]
         tells: assurance
         reports on actions: yes
-        limits: [{ every: 3 months, of: learning }]
+        limits: [{ every: 3 months, of: learning, target: yes }]
       practice-tested:
         decision: Testing whether practice has improved
         task: Decide how to test whether practice has improved
@@ -2126,7 +2128,7 @@ reviews:
         also carries: [MK-N-05]
         tells: assurance
         reports on actions: yes
-        limits: [{ every: 3 months, of: learning }]
+        limits: [{ every: 3 months, of: learning, target: yes }]
       practice-tested:
         decision: Testing whether practice has improved
         task: Decide how to test whether practice has improved
@@ -2597,7 +2599,7 @@ reviews:
         also carries: [MK-N-05]
         tells: assurance
         reports on actions: yes
-        limits: [{ every: 3 months, of: learning }]
+        limits: [{ every: 3 months, of: learning, target: yes }]
       dasp-reports:
         duty: Progress on the domestic abuse board's actions reported to the Delivery Group
         task: Report progress on the board's actions to the Delivery Group
@@ -2610,10 +2612,10 @@ reviews:
         says: Where actions sit with the Domestic Abuse Strategic Partnership Board, it reports on them to the Delivery Group.
         cites: Thresholds, Domestic Abuse Strategic Partnership Board
         level: remind
-        assumed: Progress is reported every three months until the plan is finished.
+        assumed: Progress is reported every three months, as a target, until the plan is finished.
         tells: delivery
         reports on actions: yes
-        limits: [{ every: 3 months, of: action-plan }]
+        limits: [{ every: 3 months, of: action-plan, target: yes }]
       practice-tested:
         decision: Testing whether practice has improved
         task: Decide how to test whether practice has improved
@@ -2789,6 +2791,7 @@ reviews:
         who: each involved agency
         stage: Agency returns
         after: [{ suitability: accepted }]
+        needed until: practice-tested
         rule: MK-L-02
         also carries: [MK-L-05]
         answers: { return: Information returned, nothing-held: No information held, not-involved: Not involved }
@@ -2829,7 +2832,7 @@ reviews:
         also carries: [MK-N-05]
         tells: assurance
         reports on actions: yes
-        limits: [{ every: 3 months, of: learning }]
+        limits: [{ every: 3 months, of: learning, target: yes }]
       practice-tested:
         decision: Testing whether practice has improved
         task: Decide how to test whether practice has improved
@@ -3037,7 +3040,7 @@ reviews:
     says: The Safeguarding Partners take forward the learning from the scrutineer's exercises.
     cites: Handbook, Independent scrutiny
     level: remind
-    assumed: The MK Together Team lists the recommendations, and the partnership responds to each. Progress is reported every three months, and the impact of an action is checked six months after it is done.
+    assumed: The MK Together Team lists the recommendations, and the partnership responds to each. Progress is reported every three months, as a target, and the impact of an action is checked six months after it is done.
     matter: yes
     reference prefix: SCRUT
     register: Learning from scrutiny
@@ -3047,7 +3050,7 @@ reviews:
     steps:
       recommendations-listed: { duty: Scrutineer's recommendations listed, task: List the scrutineer's recommendations, done: Scrutineer's recommendations listed, who: mk-together-team, rule: MK-O-09, makes: recommendations }
       partners-respond: { decision: Partners' response to the recommendations, task: Respond to the scrutineer's recommendations, done: Partners' response to the recommendations, who: mktsp, after: [recommendations-listed], rule: MK-O-09, makes: actions, options: { agreed: Agreed }, if they disagree: not set }
-      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: mk-together-team, after: [partners-respond], rule: MK-O-09, reports on actions: yes, tells: mktsp, limits: [{ every: 3 months, of: partners-respond }] }
+      progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: mk-together-team, after: [partners-respond], rule: MK-O-09, reports on actions: yes, tells: mktsp, limits: [{ every: 3 months, of: partners-respond, target: yes }] }
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: mk-together-team, rule: MK-O-09, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: mktsp, rule: MK-O-09, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: MK-O-09 } } }
 

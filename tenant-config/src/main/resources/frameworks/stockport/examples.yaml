@@ -194,6 +194,16 @@ examples:
     when: { at: 2026-03-03, held: { learning-and-improvement-panel: [2026-04-14, 2026-06-09] } }
     then: { due: { ST-D-01: 2026-04-14 } }
 
+  referred-the-day-after-a-panel:
+    name: A case referred the day after a panel is in time at the next regular one
+    rules: [ST-D-01]
+    review: case-referral
+    facts: { scr-likely: no, incident-kind: critical-incident }
+    given: [{ at: 2026-03-12, by: education-service, refer: case-referral }]
+    rows:
+      - { when: { at: 2026-05-13, held: { learning-and-improvement-panel: [2026-03-11, 2026-05-13] } }, then: { due: { ST-D-01: 2026-05-13 }, overdue: none } }
+      - { name: With no panel in the calendar it is late after ten weeks, when: { at: 2026-05-22, held: { learning-and-improvement-panel: [2026-03-11] } }, then: { due: { ST-D-01: 2026-05-21 }, overdue: [ST-D-01] } }
+
   panel-decides:
     name: Only the panel decides the level of review
     rules: [ST-I-01]
@@ -472,7 +482,7 @@ examples:
     rules: [ST-I-06]
     from: scr-carried-out
     rows:
-      - { when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }, then: { steps: { scr-publication: open }, options: { scr-sign-off: [signed-off, not-signed-off, sent-back] } } }
+      - { when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }, then: { steps: { scr-publication: open, scr-interviews-held: not asked }, options: { scr-sign-off: [signed-off, not-signed-off, sent-back] } } }
       - { when: { decide: scr-sign-off, option: not-signed-off, present: [safeguarding-board/members] }, then: { steps: { scr-publication: not asked } } }
       - { when: { decide: scr-sign-off, option: signed-off, by: board-chair }, then: { refused: [ST-I-06] } }
       - { when: { decide: scr-sign-off, option: signed-off, by: head-of-safeguarding }, then: { refused: [ST-I-06] } }

@@ -7,7 +7,9 @@ version: 8
 in force from: 2014-04-15
 to be reviewed by: 2016-04-15
 changes: >-
-  Eighth version. No deadline, decision or notice has changed.
+  Eighth version.
+  A case is due at the next panel, or within ten weeks instead of two months.
+  Interviews are no longer needed once a Serious Case Review's sign-off is decided.
   Page 1 of the report gives the type of incident.
   The report's analysis no longer starts with the reason for the referral or the issues for the review. They move to what happened and to the decision.
   A chronology no longer asks whether an event is key.
@@ -432,10 +434,10 @@ reviews:
             says: The panel meets every two months, on dates scheduled in advance.
             cites: Policy, Frequency
             level: remind
-            assumed: “Bi-monthly” means every two months, so no case should wait longer than that. An extra panel is convened if a case is likely to meet the criteria for a Serious Case Review.
+            assumed: “Bi-monthly” means every two months, and regular panels can be a little further apart than that. No case should wait longer than ten weeks. An extra panel is convened if a case is likely to meet the criteria for a Serious Case Review.
             earliest of:
               - { by: next meeting in the calendar of learning-and-improvement-panel }
-              - { within: 2 months, of: referral }
+              - { within: 10 weeks, of: referral }
         options:
           scr-consideration: { name: Serious Case Review consideration, counts as: statutory-review-considered }
           malr: { name: Multi-Agency Learning Review, counts as: learning-review }
@@ -703,7 +705,7 @@ reviews:
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, replaced by: the record }
       family-invited: { duty: Family told and invited to contribute, task: Tell the family and invite them to contribute, done: Family told and invited to contribute, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, for each: family member, guidance: ["Add a note of anything that they contribute."] }
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: head-of-safeguarding, after: [{ chair-decision: scr }], rule: ST-S-01, replaced by: the record }
-      scr-interviews-held: { duty: Practitioners interviewed, task: Interview the practitioners, done: Practitioners interviewed, who: head-of-safeguarding, after: [scr-scope-agreed], rule: ST-S-03, for each: practitioner }
+      scr-interviews-held: { duty: Practitioners interviewed, task: Interview the practitioners, done: Practitioners interviewed, who: head-of-safeguarding, after: [scr-scope-agreed], needed until: scr-sign-off, rule: ST-S-03, for each: practitioner }
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: head-of-safeguarding, after: [{ scr-sign-off: signed-off }], rule: ST-S-01, for each: family member }
       family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: head-of-safeguarding, when: { fact: publication, if not known: no }, after: [scr-publication], rule: ST-S-01, for each: family member }
       scr-sign-off:
