@@ -719,10 +719,10 @@ reviews:
     referral:
       event: the case was referred
       rule: NA-A-10
-      says: We found no national referral form or notification requirement for adults' cases.
+      says: Tell the board about any case that may need a safeguarding adults review.
       cites: "Care Act, section 44"
       level: warn
-      assumed: Anyone in an agency can make a referral.
+      assumed: Anyone in an agency can make a referral. We found no national referral form or notification requirement for adults' cases.
       facts: [person-name, born, incident-on, abuse, died, seriously-harmed, care-needs, working-together, lives-here]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
