@@ -92,11 +92,13 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
 
   /**
    * "No deadline" is an answer. So is whatever an author left unset on the form that added a step
-   * or panel, or the list would grow with every addition.
+   * or panel, or the list would grow with every addition. A route for disagreements is asked for
+   * when one happens.
    */
   private static boolean isOpenChoice(PolicyClause clause, PolicyStatement statement) {
     return statement.silent()
         && !statement.at().endsWith(".limits")
+        && !statement.at().endsWith(".if they disagree")
         && !RuleDefaults.isOwn(clause.rule().id().value());
   }
 

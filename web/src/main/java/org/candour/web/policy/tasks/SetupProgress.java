@@ -31,6 +31,7 @@ record SetupProgress(
     boolean hasMembers,
     boolean hasSandbox,
     boolean hasPrivacyNotice,
+    boolean hasPublicForm,
     Set<ByteString> skipped) {
 
   /** A part of the policy to check. Its name is part of a stored key, so do not rename it. */
@@ -138,8 +139,14 @@ record SetupProgress(
             hasPrivacyNotice ? Status.COMPLETED : Status.TO_DO,
             ""),
         new SetupStep(
+            "Turn on your public referral form",
+            "It lets people refer a case without an account.",
+            base + "/referrals",
+            hasPublicForm ? Status.COMPLETED : Status.OPTIONAL,
+            ""),
+        new SetupStep(
             "Invite your members",
-            "Upload or paste a list of people and their roles."
+            "Upload a list of people and their roles."
                 + (isSettled() ? "" : " If you change your policy, have it approved first."),
             base + "/people/import",
             hasMembers ? Status.COMPLETED : Status.TO_DO,

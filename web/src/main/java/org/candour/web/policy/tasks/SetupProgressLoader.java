@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.application.cases.referral.ReferralInbox;
+import org.candour.application.cases.referral.ReferralInboxService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.people.PeopleService;
@@ -36,6 +38,7 @@ public class SetupProgressLoader {
   @Inject DraftLoader drafts;
   @Inject SandboxService sandboxes;
   @Inject PrivacyNoticeService privacyNotices;
+  @Inject ReferralInboxService referrals;
 
   SetupProgress load(Caller caller, SetupTaskState state) {
     List<VersionView> versions = versionService.all(caller.user());
@@ -63,6 +66,10 @@ public class SetupProgressLoader {
         appointments.stream().anyMatch(status -> !holdsOneOf(status, unit)),
         sandboxes.of(caller.user().partnership()).isPresent(),
         privacyNotices.find(caller.user()).filter(PrivacyNotice::isComplete).isPresent(),
+        referrals
+            .list(caller.user(), ReferralInbox.Filter.WAITING, 1)
+            .filter(ReferralInbox::on)
+            .isPresent(),
         state.acceptedUnchanged());
   }
 

@@ -56,6 +56,7 @@ class OpenQuestionsTest {
                 open));
     assertTrue(html.contains("name=\"at\" value=\"bodies.safeguarding-partners.quorum\""), html);
     assertTrue(html.contains("Leave it not set"), html);
+    assertThat(html).contains("href=\"/p/a/referrals\"").doesNotContain("Disagreements", "paste");
     assertTrue(html.contains("You have 7 tasks left"), html);
     assertTrue(html.contains("/people/invite?what=Business"), html);
   }
@@ -63,7 +64,7 @@ class OpenQuestionsTest {
   private static SetupProgress progress(
       Framework latest, Status approval, Set<ByteString> skipped) {
     return new SetupProgress(
-        "/p/a", TEMPLATE, latest, approval, Status.TO_DO, false, false, false, skipped);
+        "/p/a", TEMPLATE, latest, approval, Status.TO_DO, false, false, false, false, skipped);
   }
 
   @Test
@@ -93,7 +94,12 @@ class OpenQuestionsTest {
     assertThat(kept.launchSteps())
         .extracting(SetupStep::status)
         .containsExactly(
-            Status.OPTIONAL, Status.OPTIONAL, Status.NOT_NEEDED, Status.TO_DO, Status.TO_DO);
+            Status.OPTIONAL,
+            Status.OPTIONAL,
+            Status.NOT_NEEDED,
+            Status.TO_DO,
+            Status.OPTIONAL,
+            Status.TO_DO);
     assertThat(kept.launchSteps()).noneMatch(step -> step.hint().contains("approved"));
     assertThat(kept.existingWork()).noneMatch(step -> step.hint().contains("approved"));
   }
