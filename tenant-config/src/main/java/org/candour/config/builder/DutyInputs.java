@@ -52,10 +52,7 @@ final class DutyInputs extends TypeInputs {
         values.put(NAME, "Tell the referrer");
         values.put(TELLS, "the referrer");
         values.put(
-            NOTICE,
-            place.earlierDecisions().isEmpty()
-                ? "The referral has been received."
-                : "A decision has been made on the referral.");
+            NOTICE, place.earlierDecisions().isEmpty() ? "The referral has been received." : "");
       }
       case APPOINT -> {
         values.put(NAME, "Appoint the reviewer");
@@ -113,7 +110,8 @@ final class DutyInputs extends TypeInputs {
       inputs.add(FormField.of(Widget.BOXES, TELLS, "Who is told?", recipients));
       inputs.add(
           FormField.text(NOTICE, "What does the email say? (optional)")
-              .withHint("The same words are sent in every case."));
+              .withHint(
+                  "The same words are sent in every case. If you leave this empty and tell only the referrer, the email gives the outcome once it is final."));
     }
     return inputs;
   }

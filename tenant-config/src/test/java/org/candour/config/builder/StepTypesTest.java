@@ -251,6 +251,6 @@ class StepTypesTest {
     assertThat(review().precedes(tell, appeal)).isTrue();
     assertThat(author.value(STEPS + "." + appeal))
         .contains("14 days", "of=" + tell, "silence means=agrees");
-    assertThat(review().mails(tell).notice()).contains("A decision has been made on the referral.");
+    assertThat(review().mails(tell).notice()).isEmpty();
   }
 }

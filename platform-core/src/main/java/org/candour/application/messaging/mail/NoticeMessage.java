@@ -7,6 +7,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewOutcome;
 
 /**
  * What a notice says. Its preview and the email to every kind of recipient take their text from
@@ -27,6 +28,7 @@ record NoticeMessage(ReviewStatus review, Step step) {
             .type()
             .mails(step.id())
             .notice()
+            .or(this::outcomeForReferrer)
             .or(
                 () ->
                     decision()
@@ -35,6 +37,37 @@ record NoticeMessage(ReviewStatus review, Step step) {
                                 Sentence.capitalise(made.step().owner().displayText())
                                     + " has reached a decision"))
             .orElse(step.doneName()));
+  }
+
+  /**
+   * Gives the outcome only to the referrer, whose letter has it too, and only if the notice follows
+   * the decision. An outcome that an approver could still send back is not given.
+   */
+  private Optional<String> outcomeForReferrer() {
+    boolean onlyReferrer =
+        step instanceof Step.Obligation duty
+            && !duty.recipients().isEmpty()
+            && duty.recipients().stream().allMatch(Owner.WhoeverReferred.class::isInstance);
+    return ReviewOutcome.of(review)
+        .filter(
+            outcome ->
+                onlyReferrer && review.type().precedes(outcome.decision().step().id(), step.id()))
+        .map(
+            outcome ->
+                awaitsApproval(outcome)
+                    ? "A decision has been made on your referral"
+                    : "The outcome of your referral is “" + outcome.label() + "”");
+  }
+
+  /** An approval that waits for this notice is an appeal, which needs the outcome. */
+  private boolean awaitsApproval(ReviewOutcome outcome) {
+    return review.steps().stream()
+        .anyMatch(
+            status ->
+                status.step() instanceof Step.Endorsement approval
+                    && approval.of().equals(outcome.decision().step().id())
+                    && !status.isDone()
+                    && !review.type().precedes(step.id(), approval.id()));
   }
 
   /** Returns the decision that a notice to the agencies involved directly follows. */
