@@ -8,6 +8,7 @@ import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
+import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.CaseFile;
@@ -129,6 +131,38 @@ class CaseVersionMigrationTest {
               .reviewType(type.id(), LocalDate.of(2026, 6, 1))
               .orElseThrow()
               .step("added"));
+    }
+
+    /** Adds a check that these steps must wait for. */
+    private ReviewType checkingBefore(String... followers) {
+      ReviewType plain = PathwayFixtures.rapidReview(10);
+      List<Step> steps = new ArrayList<>();
+      steps.add(
+          PathwayFixtures.duty("check", "Check", "NS-K-20", PathwayFixtures.MANAGER, Guards.none())
+              .step());
+      for (Step step : plain.steps()) {
+        steps.add(
+            List.of(followers).contains(step.id())
+                ? RecordCopy.with((Step.Obligation) step, "guard", PathwayFixtures.after("check"))
+                : step);
+      }
+      return PathwayFixtures.with(plain, steps);
+    }
+
+    @Test
+    void so_a_new_step_behind_finished_work_is_not_asked() {
+      CaseScenario after = movedOn("Tue 9 Jun 2026 11:00", checkingBefore("request"), story);
+
+      assertEquals(StepStatus.State.NOT_ASKED, after.step("check").state());
+      assertEquals(StepStatus.State.OPEN, after.step("returns").state());
+    }
+
+    @Test
+    void but_a_new_step_that_unfinished_work_waits_for_is_asked() {
+      CaseScenario after =
+          movedOn("Tue 9 Jun 2026 11:00", checkingBefore("request", "publish"), story);
+
+      assertEquals(StepStatus.State.OPEN, after.step("check").state());
     }
 
     @Test

@@ -44,7 +44,7 @@ public record VersionMove(ReviewStatus before, KnownEntry move, Instant about) {
 
   /** Applies the move to steps that were read under the new version. */
   public List<StepStatus> apply(List<StepStatus> steps) {
-    return steps.stream().map(this::apply).toList();
+    return new BypassedSteps(before, steps).apply().stream().map(this::apply).toList();
   }
 
   private StepStatus apply(StepStatus step) {
