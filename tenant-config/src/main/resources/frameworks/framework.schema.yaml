@@ -5644,6 +5644,7 @@ $defs:
         examples: ['[adult-review]']
       counts answers to:
         title: Which answers does it count?
+        x-names: [coded questions]
         description: The ids of questions with a list of answers. Each becomes a table of the answers given in the period.
         $ref: '#/$defs/texts'
         examples: ['[category]']

@@ -65,15 +65,23 @@ public record PolicySectionList(String title, List<Line> lines, String itemName)
     String summary =
         section.children().stream()
             .filter(child -> child.isText() && !OMITTED_KEYS.contains(child.key()))
-            .map(
-                child ->
-                    child.key()
-                        + " "
-                        + policy.lexicon().displayName(child.text()).orElse(child.text()))
-            .collect(Collectors.joining(", "));
+            .map(child -> setting(policy, child))
+            .collect(Collectors.joining(". "));
     return summary.length() > MAX_SUMMARY_LENGTH
         ? summary.substring(0, MAX_SUMMARY_LENGTH) + "…"
         : Sentence.capitalise(summary);
+  }
+
+  /** Words a setting as its form does: the question, then the answer. */
+  private static String setting(EditablePolicy policy, PolicyNode setting) {
+    String label =
+        FrameworkSchema.at(setting.path())
+            .findText("title")
+            .orElse(SectionNames.humanise(setting.key()));
+    String value = policy.lexicon().displayName(setting.text()).orElse(setting.text());
+    return label
+        + (label.endsWith("?") ? " " : ": ")
+        + Sentence.capitalise(value).replaceFirst("\\.$", "");
   }
 
   private static final List<String> OMITTED_KEYS =

@@ -17,8 +17,11 @@ import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.schema.KeyGroup;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PathwayLayout;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 
@@ -155,6 +158,7 @@ public final class ReferenceOptions {
       case "answers" -> answers(at);
       case "its answers" -> ownAnswers(at, part);
       case "other questions" -> otherQuestions(at);
+      case "coded questions" -> codedQuestions(at);
       case "facts" -> all(factsAt(at), "", n -> n, "");
       case "business", "seats" -> ofBody(at, kind);
 
@@ -260,6 +264,36 @@ public final class ReferenceOptions {
     return questions.children().stream()
         .filter(question -> !at.endsWith(question.key()))
         .map(PolicyFormOption::of);
+  }
+
+  /** The questions with a list of answers, in the types that a report's section covers. */
+  private Stream<PolicyFormOption> codedQuestions(PolicyPath at) {
+    List<ReviewType> types =
+        framework().stream()
+            .flatMap(read -> read.pathways().stream())
+            .filter(type -> !type.isOfCase())
+            .toList();
+    List<String> covered =
+        types.stream()
+            .filter(type -> at.isBelow(PolicyPath.of(PathwayGraph.path(type))))
+            .flatMap(type -> PeriodReportTemplate.of(type).stream())
+            .flatMap(report -> report.sections().stream())
+            .filter(section -> (at.text() + ".").contains(".sections." + section.id() + "."))
+            .flatMap(section -> section.counts().stream())
+            .toList();
+    Map<String, PolicyFormOption> options = new LinkedHashMap<>();
+    for (ReviewType type : types) {
+      if (covered.isEmpty() || covered.contains(type.id())) {
+        type.questions()
+            .filter(question -> question.kind() == FieldKind.CHOICE)
+            .forEach(
+                question ->
+                    options.putIfAbsent(
+                        question.id(),
+                        new PolicyFormOption(question.id(), question.label(), type.name())));
+      }
+    }
+    return options.values().stream();
   }
 
   /** Returns the coded answers of a question. */

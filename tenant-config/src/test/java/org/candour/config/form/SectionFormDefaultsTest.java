@@ -12,6 +12,7 @@ import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicySearch;
+import org.candour.config.schema.FrameworkSchema;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.junit.jupiter.api.Test;
@@ -132,5 +133,30 @@ class SectionFormDefaultsTest {
         .containsEntry(NewSourceDocument.NAME, List.of("Local decision of 1 June 2026"));
     assertThat(ReviewCopy.blank(draft, "Near miss", "learning review", today).text())
         .contains("cites: Local decision of 1 June 2026");
+  }
+
+  @Test
+  void a_list_words_each_setting_as_its_form_does() {
+    assertThat(PolicySectionList.of(template, "duties").lines())
+        .extracting(PolicySectionList.Line::sub)
+        .anyMatch(summary -> summary.contains("How often? 12 months"))
+        .noneMatch(summary -> summary.contains("from the last time yes"));
+  }
+
+  @Test
+  void a_report_section_is_offered_only_the_questions_that_it_can_count() {
+    PolicyPath section =
+        PolicyPath.of("reviews.child-death-annual-report.period report.sections.themes");
+
+    assertThat(
+            new Author("frameworks/mk-together")
+                .policy()
+                .lexicon()
+                .options(List.of("coded questions"), section, PolicyNode.MISSING))
+        .extracting(PolicyFormOption::value)
+        .contains("category")
+        .doesNotContain("died", "abuse");
+    assertThat(FrameworkSchema.at(section.child("counts answers to")).texts("x-names"))
+        .containsExactly("coded questions");
   }
 }
