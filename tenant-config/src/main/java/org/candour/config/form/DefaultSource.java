@@ -4,6 +4,8 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -27,14 +29,26 @@ public final class DefaultSource {
    */
   public static Map<String, List<String>> in(
       EditablePolicy draft, List<String> publishedRules, LocalDate today) {
-    return draft.rules().stream()
-        .filter(id -> RuleDefaults.isOwn(id) && !publishedRules.contains(id))
+    return addedRules(draft, publishedRules)
         .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
         .flatMap(draft::ruleDefinitionPath)
         .map(path -> draft.at(path).text("cites").split(",", -1)[0])
         .filter(document -> draft.at("documents").has(document) && !document.startsWith(DECISION))
         .map(document -> fields(document, decisionOf(today)))
         .orElseGet(() -> fields(NewSourceDocument.OWN, decisionOf(today)));
+  }
+
+  /** Returns whether the author has already chosen a source for a step of this draft. */
+  public static boolean isChosen(EditablePolicy draft, List<String> publishedRules) {
+    return addedRules(draft, publishedRules)
+        .flatMap(id -> draft.ruleDefinitionPath(id).stream())
+        .flatMap(path -> path.ancestry().stream())
+        .anyMatch(PolicyPath::isStep);
+  }
+
+  private static Stream<String> addedRules(EditablePolicy draft, List<String> publishedRules) {
+    return draft.rules().stream()
+        .filter(id -> RuleDefaults.isOwn(id) && !publishedRules.contains(id));
   }
 
   /** Returns whether a form's source is still the suggested local decision, of any date. */

@@ -10,6 +10,8 @@ import org.candour.config.builder.NamesForm;
 import org.candour.config.builder.OutcomesForm;
 import org.candour.config.builder.PathwayStepForm;
 import org.candour.config.builder.StepPlace;
+import org.candour.config.form.NewSourceDocument;
+import org.candour.config.form.RuleForm;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
@@ -160,15 +162,23 @@ final class BuilderPageFactory {
                   : draft.returningTo(url(), draft.sectionUrl(row.settingsPath(), "")),
               row.note()));
     }
+    boolean answered = group.id().equals("source") && draft.hasSource();
     return new GroupView(
         group.id(),
-        group.title(),
+        answered ? "Source: " + sourceName() : group.title(),
         group.hint(),
         rows,
         group.addAnother(),
         views.of(group.inputs()),
         group.id().equals("quorum") ? recommendedQuorum() : "",
-        group.folded());
+        group.folded() || answered);
+  }
+
+  private String sourceName() {
+    String document = formData.text(RuleForm.DOCUMENT);
+    return document.equals(NewSourceDocument.OWN)
+        ? formData.text(NewSourceDocument.NAME)
+        : document;
   }
 
   private String recommendedQuorum() {

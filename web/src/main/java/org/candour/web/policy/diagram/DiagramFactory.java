@@ -37,7 +37,11 @@ import org.candour.web.policy.diagram.Diagram.RowView;
 /** Builds the diagram of one review type. */
 public final class DiagramFactory {
   private static final Link NO_LINK = Link.to("", "");
-  private static final int MAX_COLUMNS = 4;
+  private static final int MAX_COLUMNS = 6;
+
+  /** Parallel steps are stacked within a column, so more than this need the whole width. */
+  private static final int MAX_PARALLEL = 3;
+
   private static final String ENDS = "This review ends";
 
   private final Framework framework;
@@ -99,13 +103,19 @@ public final class DiagramFactory {
   }
 
   private static Stream<Fork> forks(Lane lane) {
+    return rows(lane).filter(Fork.class::isInstance).map(Fork.class::cast);
+  }
+
+  /** Returns the rows in reading order, including those in branches. */
+  private static Stream<Row> rows(Lane lane) {
     return lane.rows().stream()
-        .flatMap(row -> row instanceof Fork fork ? Stream.of(fork) : Stream.empty())
         .flatMap(
-            fork ->
-                Stream.concat(
-                    Stream.of(fork),
-                    fork.branches().stream().flatMap(branch -> forks(branch.lane()))));
+            row ->
+                row instanceof Fork fork
+                    ? Stream.concat(
+                        Stream.of(row),
+                        fork.branches().stream().flatMap(branch -> rows(branch.lane())))
+                    : Stream.of(row));
   }
 
   private static RowView row(Link insert, List<Diagram.Card> parallel) {
@@ -169,7 +179,7 @@ public final class DiagramFactory {
         fork.branches().size() <= MAX_COLUMNS
             && fork.branches().stream()
                 .flatMap(branch -> straightened(branch.lane()).rows().stream())
-                .allMatch(row -> row instanceof Tier tier && tier.steps().size() == 1);
+                .allMatch(row -> row instanceof Tier tier && tier.steps().size() <= MAX_PARALLEL);
     // Stacked branches keep the layout's order, in which a long one does not bury the others.
     List<Option> outcomes = StepGraph.outcomes(fork.step());
     return new RowView(
@@ -211,8 +221,10 @@ public final class DiagramFactory {
       return gate.effect(outcome).closes() ? ENDS : effect;
     }
     List<Step> own = lane.steps().toList();
-    List<Step> drawn = PathwayLayout.of(review).main().steps().toList();
-    int last = drawn.indexOf(own.isEmpty() ? gate : own.get(own.size() - 1));
+    Lane main = PathwayLayout.of(review).main();
+    List<Step> drawn = main.steps().toList();
+    long above =
+        own.isEmpty() ? stepsAboveFork(main, gate) : drawn.indexOf(own.get(own.size() - 1)) + 1L;
     Optional<String> opened =
         own.stream()
             .flatMap(step -> step.opens().flatMap(framework::pathway).stream())
@@ -222,12 +234,20 @@ public final class DiagramFactory {
         .or(
             () ->
                 drawn.stream()
-                    .skip(last + 1L)
+                    .skip(above)
                     .filter(step -> !step.isReplaced() && review.precedes(gate.id(), step.id()))
                     .filter(step -> StepGraph.follows(review, step, gate, outcome))
                     .map(step -> "Goes on to " + quoted(step))
                     .findFirst())
         .orElse(runsBesideMainDecision(gate) ? "The review goes on" : ENDS);
+  }
+
+  /** Other steps, such as its approval, can be drawn between a decision and its branches. */
+  private static long stepsAboveFork(Lane main, Step gate) {
+    return rows(main)
+        .takeWhile(row -> !(row instanceof Fork fork && fork.step().id().equals(gate.id())))
+        .mapToLong(row -> row instanceof Tier tier ? tier.steps().size() : 0)
+        .sum();
   }
 
   private boolean runsBesideMainDecision(Step gate) {

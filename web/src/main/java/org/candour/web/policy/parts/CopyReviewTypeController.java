@@ -14,6 +14,7 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.NameValidator;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.ReviewCopy;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.form.FieldError;
@@ -100,12 +101,14 @@ public class CopyReviewTypeController extends AbstractPageController {
         LondonTime.dayOf(now()));
   }
 
-  private static FormPage page(OpenDraft draft) {
+  static FormPage page(OpenDraft draft) {
     Optional<EditablePolicy> text = draft.read().text();
     Map<String, String> origins = new LinkedHashMap<>(Map.of(BLANK, "Start from blank"));
     for (PolicyFormOption review :
         text.map(policy -> policy.lexicon().options("reviews")).orElse(List.of())) {
-      origins.put(review.value(), "A copy of: " + review.label());
+      if (!isBusiness(draft, review.value())) {
+        origins.put(review.value(), "A copy of: " + review.label());
+      }
     }
     return new FormPage(
         "policy/parts/another.vm",
@@ -116,6 +119,15 @@ public class CopyReviewTypeController extends AbstractPageController {
             draft.revisionToken(draft.newestRevision()),
             origins,
             text.map(CopyReviewTypeController::categories).orElse(Map.of())));
+  }
+
+  private static boolean isBusiness(OpenDraft draft, String type) {
+    return draft
+        .read()
+        .lenientFramework()
+        .flatMap(framework -> framework.pathway(type))
+        .filter(ReviewType::isMatter)
+        .isPresent();
   }
 
   private static Map<String, String> categories(EditablePolicy policy) {

@@ -54,10 +54,21 @@ public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, Parsed
       Map<String, List<String>> values, LocalDate today) {
     Map<String, List<String>> all = new LinkedHashMap<>(values);
     if (values.containsKey(NewSourceDocument.NAME)) {
-      List<String> published = base.text().map(EditablePolicy::rules).orElse(List.of());
-      read.text().ifPresent(policy -> all.putAll(DefaultSource.in(policy, published, today)));
+      read.text()
+          .ifPresent(policy -> all.putAll(DefaultSource.in(policy, publishedRules(), today)));
     }
     return all;
+  }
+
+  /** Returns whether this draft has a source for new rules, so that forms need not ask again. */
+  public boolean hasSource() {
+    return read.text()
+        .filter(policy -> DefaultSource.isChosen(policy, publishedRules()))
+        .isPresent();
+  }
+
+  private List<String> publishedRules() {
+    return base.text().map(EditablePolicy::rules).orElse(List.of());
   }
 
   public int newestRevision() {

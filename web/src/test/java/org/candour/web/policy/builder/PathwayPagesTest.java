@@ -60,10 +60,10 @@ class PathwayPagesTest {
                 revision -> List.of("New step")));
   }
 
-  private static void form(OpenDraft draft, String path) {
+  private static Document form(OpenDraft draft, String path) {
     BuilderForm form = BuilderForm.at(draft.read().text().orElseThrow(), path).orElseThrow();
     FormData values = PolicyFormAdapter.initialFormData(form.values().asMap());
-    valid(
+    return valid(
         TestPageRenderer.html(
             FormFlow.of(state -> new BuilderPageFactory(draft, path, form, state.data()).page(2))
                 .show(values)));
@@ -151,5 +151,71 @@ class PathwayPagesTest {
         .extracting(Element::ownText)
         .containsExactly("Undo");
     assertThat(page.select("[role=alert] button").text()).isEqualTo("Undo: New step");
+  }
+
+  private static OpenDraft withLocalReview() {
+    CasePageFixture scene = CasePageFixture.partnerships().findFirst().orElseThrow();
+    String review =
+        """
+        reviews:
+          local:
+            name: Local review
+            concept: learning review
+            rule: LOCAL-01
+            says: Cases are reviewed.
+            cites: Suggested practice
+            level: refuse
+            referral: { rule: LOCAL-01 }
+            steps:
+              decision:
+                decision: Decide whether to hold a review
+                who: UNIT
+                rule: LOCAL-02
+                says: The panel decides.
+                cites: Suggested practice
+                level: refuse
+                if they disagree: not set
+                options:
+                  review: { name: Hold a learning review, counts as: learning-review }
+                  brief: { name: Share the learning, counts as: learning-review }
+                  pass: { name: Pass to another board, counts as: no-further-action }
+                  none: { name: No review, counts as: no-further-action }
+                  defer: { name: Defer, reopens: [decision] }
+              approval:
+                endorsement: Approve the decision
+                on: decision
+                who: UNIT
+                rule: LOCAL-02
+                outcomes: { agreed: { name: Agreed, then: goes on }, back: { name: Sent back, then: goes back } }
+                silence means: waits
+              terms: { duty: Terms of reference agreed, who: UNIT, rule: LOCAL-02, after: [{ decision: review }, approval] }
+              family: { duty: Family told, who: UNIT, rule: LOCAL-02, after: [{ decision: review }, approval] }
+              summary: { duty: Learning summary written, who: UNIT, rule: LOCAL-02, after: [terms] }
+              brief: { duty: Learning brief written, who: UNIT, rule: LOCAL-02, after: [{ decision: brief }, approval] }
+              told: { duty: Referrer told, who: UNIT, rule: LOCAL-02, after: [{ decision: none }, approval] }
+        """
+            .replace("UNIT", scene.framework.businessUnitPosts().iterator().next());
+    return draft(scene, text -> text.replace("\nreviews:\n", "\n" + review));
+  }
+
+  @Test
+  void five_outcomes_are_side_by_side_and_none_goes_on_to_a_step_above_it() {
+    OpenDraft draft = withLocalReview();
+    Document page =
+        pathway(
+            draft, draft.read().lenientFramework().orElseThrow().pathway("local").orElseThrow());
+
+    assertThat(page.select(".app-fork--columns > li")).hasSize(5);
+    assertThat(page.select(".app-end").text()).doesNotContain("Goes on to");
+  }
+
+  @Test
+  void a_draft_asks_for_its_source_until_a_step_has_one() {
+    CasePageFixture scene = CasePageFixture.partnerships().findFirst().orElseThrow();
+    String steps = PathwayGraph.stepsPath(scene.framework.caseTypes().get(0));
+
+    assertThat(form(draft(scene, text -> text), steps).select("div#group-source")).hasSize(1);
+    assertThat(form(withLocalReview(), steps).select("details#group-source summary").text())
+        .isEqualTo("Source: Local decision");
   }
 }
