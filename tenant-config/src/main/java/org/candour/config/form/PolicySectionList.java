@@ -16,7 +16,7 @@ import org.candour.domain.rule.Sentence;
  * @param itemName the name of a new item, such as "a seat"
  */
 public record PolicySectionList(String title, List<Line> lines, String itemName) {
-  private static final int MAX_SUMMARY_LENGTH = 160;
+  private static final int MAX_SUMMARY_LENGTH = 320;
 
   /**
    * One section in the list.
@@ -65,6 +65,7 @@ public record PolicySectionList(String title, List<Line> lines, String itemName)
     String summary =
         section.children().stream()
             .filter(child -> child.isText() && !OMITTED_KEYS.contains(child.key()))
+            .filter(child -> !SectionNames.name(section).equals(Optional.of(child.text())))
             .map(child -> setting(policy, child))
             .collect(Collectors.joining(". "));
     return summary.length() > MAX_SUMMARY_LENGTH

@@ -154,7 +154,7 @@ class SectionFormDefaultsTest {
                 .lexicon()
                 .options(List.of("coded questions"), section, PolicyNode.MISSING))
         .extracting(PolicyFormOption::value)
-        .contains("category")
+        .contains("death-category")
         .doesNotContain("died", "abuse");
     assertThat(FrameworkSchema.at(section.child("counts answers to")).texts("x-names"))
         .containsExactly("coded questions");
