@@ -18,6 +18,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReportCoverage;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.ReportPeriod;
 
@@ -204,6 +205,10 @@ final class ReportChecks {
                 + " "
                 + sections.stream().map(PeriodReportTemplate.Section::id).toList(),
             review ->
-                sections.stream().anyMatch(section -> section.counts().contains(review.type.id())));
+                sections.stream()
+                    .map(
+                        ReportCoverage.forReport(view.type(), view.caller().framework().reviews())
+                            ::widened)
+                    .anyMatch(section -> section.covers(review.type.id())));
   }
 }

@@ -69,6 +69,11 @@ public record PeriodReportTemplate(
       registers = List.copyOf(registers);
     }
 
+    Section alsoCounting(List<String> types) {
+      List<String> all = Stream.concat(counts.stream(), types.stream()).distinct().toList();
+      return new Section(id, name, part, hint, shows, all, questions, registers, author, optional);
+    }
+
     public boolean covers(String type) {
       return counts.isEmpty() || counts.contains(type);
     }

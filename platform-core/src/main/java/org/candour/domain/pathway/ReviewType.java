@@ -123,6 +123,10 @@ public record ReviewType(
     return concept.equals(LED_ELSEWHERE);
   }
 
+  public boolean isDeathNotice() {
+    return concept.equals("notice of a death");
+  }
+
   public boolean isOfCase() {
     return id.equals(OF_CASE);
   }

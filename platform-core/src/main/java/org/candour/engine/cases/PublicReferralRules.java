@@ -33,7 +33,7 @@ public record PublicReferralRules(Framework framework) {
             type ->
                 type.referral().askedQuestions().stream()
                     .noneMatch(question -> INTERNAL.contains(question.field().kind())))
-        .sorted(Comparator.comparing(type -> type.concept().equals("notice of a death")))
+        .sorted(Comparator.comparing(ReviewType::isDeathNotice))
         .toList();
   }
 

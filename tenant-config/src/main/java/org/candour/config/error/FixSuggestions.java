@@ -78,6 +78,8 @@ final class FixSuggestions {
       case MEANING_TWICE -> "Choose another kind of information for one of them, or ask only one.";
       case NO_KIND_OF_REVIEW -> "Say so with “leads to”.";
       case NO_MEANING -> "Say so with “means”.";
+      case NOT_REPORTED ->
+          "Add it to the reviews that a report covers. Until then, each report says that it is left out.";
       case SHOWS_NOTHING -> "Remove it. Each group’s page shows its attendance.";
       case NEVER_TABLED -> "Choose a month in which the group meets.";
       case MISSING -> "Add “" + a + "”.";

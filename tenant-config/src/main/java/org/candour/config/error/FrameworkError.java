@@ -137,6 +137,7 @@ public record FrameworkError(SourceLocation location, Kind kind, List<String> ar
     NO_MEANING(Category.WARNING),
     ONLY_TEXT(Category.WARNING),
     SHOWS_NOTHING(Category.WARNING),
+    NOT_REPORTED(Category.WARNING),
     AND_MORE(Category.MEANING);
 
     private final Category sort;

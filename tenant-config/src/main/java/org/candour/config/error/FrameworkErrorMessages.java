@@ -103,6 +103,7 @@ final class FrameworkErrorMessages {
           "The policy does not say which statutory review “"
               + a
               + "” leads to, so it is not compared with other partnerships’ reviews of that kind.";
+      case NOT_REPORTED -> "No annual report counts “" + a + "”.";
       case SHOWS_NOTHING -> "“" + a + "” shows nothing in the report’s section “" + b + "”.";
       case NEVER_TABLED ->
           "“" + a + "” is only on the agenda in " + b + ", but “" + c + "” meets in other months.";

@@ -1,6 +1,7 @@
 package org.candour.config.form;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.tree.PolicyNode;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.pathway.ReportCoverage;
 
 /** Creates a review type from blank, or by copying an existing one. */
 public final class ReviewCopy {
@@ -42,11 +44,13 @@ public final class ReviewCopy {
       copy.remove("scrutiny diary");
     }
     List<PolicyNode> carried = rules.undefined();
-    return add(
-        policy,
-        name,
-        copy,
-        carried.isEmpty() ? List.of() : PolicySectionRemoval.addToRules(policy, carried));
+    Added added =
+        add(
+            policy,
+            name,
+            copy,
+            carried.isEmpty() ? List.of() : PolicySectionRemoval.addToRules(policy, carried));
+    return copy.has(PREFIX) ? added : countedBeside(Set.of(review), policy, added);
   }
 
   /**
@@ -82,13 +86,39 @@ public final class ReviewCopy {
     review.put("cites", source);
     review.put("level", "refuse");
     review.put("referral", referral);
-    return add(
-        policy,
-        name,
-        review,
-        policy.at("documents").has(source)
-            ? List.of()
-            : List.of(new YamlEdit.Add("documents", Optional.of(source), source)));
+    Added added =
+        add(
+            policy,
+            name,
+            review,
+            policy.at("documents").has(source)
+                ? List.of()
+                : List.of(new YamlEdit.Add("documents", Optional.of(source), source)));
+    return EditablePolicy.of(added.text())
+        .flatMap(EditablePolicy::framework)
+        .flatMap(
+            framework ->
+                framework.pathway(added.id()).map(new ReportCoverage(framework.reviews())::listFor))
+        .filter(list -> !list.isEmpty())
+        .map(list -> countedBeside(list, policy, added))
+        .orElse(added);
+  }
+
+  /** Adds the new type to each report, and each section of one, that counts all these types. */
+  private static Added countedBeside(Set<String> types, EditablePolicy policy, Added added) {
+    String text = added.text();
+    for (PolicyNode review : policy.at("reviews").children()) {
+      PolicyNode report = review.get("period report");
+      for (PolicyNode holder :
+          Stream.concat(Stream.of(report), report.get("sections").children().stream()).toList()) {
+        List<String> counts = new ArrayList<>(holder.texts("counts"));
+        if (counts.containsAll(types)) {
+          counts.add(added.id());
+          text = YamlEdits.set(text, holder.path().child("counts"), counts);
+        }
+      }
+    }
+    return new Added(text, added.id());
   }
 
   private static Added add(

@@ -12,12 +12,14 @@ import org.candour.config.error.FrameworkError;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReportCoverage;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 
 /**
  * Finds a report on a period that names the wrong kind of document, question or register, or whose
- * counts of people could be subtracted from another section's. Warns of a table that shows nothing.
+ * counts of people could be subtracted from another section's. Warns of a table that shows nothing,
+ * and of a local type of review that no annual report counts.
  */
 final class PeriodReportCheck implements SemanticChecks.Check {
 
@@ -26,6 +28,7 @@ final class PeriodReportCheck implements SemanticChecks.Check {
 
   @Override
   public void check(Framework framework, Violations found) {
+    warnOfUncounted(framework, found);
     Map<String, List<Coverage>> statistics = new HashMap<>();
     for (ReviewType type : framework.matterTypes()) {
       PeriodReportTemplate report = PeriodReportTemplate.of(type).orElse(null);
@@ -76,6 +79,15 @@ final class PeriodReportCheck implements SemanticChecks.Check {
                       .ifPresent(other -> subtractable(found.in(at), statistic, other));
                   others.add(coverage);
                 });
+      }
+    }
+  }
+
+  /** A national type may be reported by another body, as domestic abuse death reviews are. */
+  private static void warnOfUncounted(Framework framework, Violations found) {
+    for (ReviewType type : new ReportCoverage(framework.reviews()).leftOut()) {
+      if (!type.rule().national()) {
+        found.in("reviews." + type.id()).add(FrameworkError.Kind.NOT_REPORTED, type.name());
       }
     }
   }

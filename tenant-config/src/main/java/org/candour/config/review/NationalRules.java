@@ -297,7 +297,11 @@ final class NationalRules {
   /** Whether a report only covers more reviews, or shows the same tables in other sections. */
   private boolean isStillReported(PolicyPath at, String key, PolicyNode old, PolicyNode now) {
     if (key.equals("counts")) {
-      return at.endsWith("period report") && !now.exists();
+      return now.exists()
+          ? at.text().contains(".period report")
+              && old.exists()
+              && now.texts().containsAll(old.texts())
+          : at.endsWith("period report");
     }
     if (!key.equals("shows") || !at.text().contains(".period report.sections.")) {
       return false;

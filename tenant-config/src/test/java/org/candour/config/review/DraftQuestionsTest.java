@@ -142,9 +142,7 @@ class DraftQuestionsTest {
     assertThat(DraftQuestions.about(compare(BASE, copy.text())).all()).isEmpty();
     assertThat(lines(compare(BASE, copy.text())))
         .allMatch(line -> line.contains("Second look"))
-        .first()
-        .asString()
-        .startsWith("New type of review “Second look”");
+        .anyMatch(line -> line.startsWith("New type of review “Second look”"));
   }
 
   @Test

@@ -3,6 +3,8 @@ package org.candour.application.reporting.periodreports;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Sentence;
 
 /** Holds a report's closing note as a table in no section, so that it is frozen with the rest. */
 final class ClosingNote {
@@ -15,10 +17,11 @@ final class ClosingNote {
 
   /** Whether a report was frozen with the sentences that are drafted today. */
   static boolean isCurrent(List<ReportTable> tables) {
-    return in(tables).filter(TEXT::equals).isPresent();
+    return in(tables).filter(note -> note.startsWith(TEXT)).isPresent();
   }
 
-  static ReportTable table() {
+  static ReportTable table(List<ReviewType> leftOut) {
+    List<String> names = leftOut.stream().map(type -> "“" + type.name() + "”").toList();
     return new ReportTable(
         ID,
         "",
@@ -26,7 +29,9 @@ final class ClosingNote {
         Measure.HOW_COUNTED,
         List.of("Definition"),
         List.of(),
-        TEXT,
+        names.isEmpty()
+            ? TEXT
+            : TEXT + " The figures for reviews leave out " + Sentence.and(names) + ".",
         "",
         ReportTable.Layout.OMITTED,
         0);

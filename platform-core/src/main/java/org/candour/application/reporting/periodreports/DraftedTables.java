@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReportCoverage;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 
@@ -20,8 +21,9 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
 
   static DraftedTables of(
       DraftContext draft, ReviewType type, List<PeriodReportTemplate.Section> sections) {
+    ReportCoverage coverage = ReportCoverage.forReport(type, draft.request.framework().reviews());
     List<ReportTable> tables = new ArrayList<>();
-    for (PeriodReportTemplate.Section section : sections) {
+    for (PeriodReportTemplate.Section section : sections.stream().map(coverage::widened).toList()) {
       section.shows().stream()
           .distinct()
           .forEach(listing -> tables.addAll(tables(draft, type, section, listing)));
@@ -38,8 +40,9 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
       }
     }
     if (tables.stream().noneMatch(BoardPaperTables::holdsBlock)) {
-      tables.add(0, new ReportBrief(draft, PeriodReportTemplate.of(type).orElseThrow()).table());
-      tables.add(ClosingNote.table());
+      tables.add(
+          0, new ReportBrief(draft, PeriodReportTemplate.of(type).orElseThrow(), coverage).table());
+      tables.add(ClosingNote.table(draft.isPublic() ? coverage.leftOut() : List.of()));
     }
     return new DraftedTables(tables, draft.gaps());
   }

@@ -14,6 +14,7 @@ import org.candour.application.reporting.figures.ThemeIndex;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.learning.Theme;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReportCoverage;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
@@ -21,7 +22,7 @@ import org.candour.domain.rule.Sentence;
  * Builds a report's opening summary as a table in no section, so that it is frozen with the rest.
  * Its headline is the lead, and each line is a key figure.
  */
-record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
+record ReportBrief(DraftContext draft, PeriodReportTemplate template, ReportCoverage coverage) {
   private static final String ID = "brief";
 
   static boolean isBrief(ReportTable table) {
@@ -131,7 +132,7 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template) {
 
   private Figures covering(Predicate<PeriodReportTemplate.Section> wanted) {
     List<PeriodReportTemplate.Section> sections =
-        template.sections().stream().filter(wanted).toList();
+        template.sections().stream().filter(wanted).map(coverage::widened).toList();
     return draft.figures.only(
         row -> sections.stream().anyMatch(section -> section.covers(row.type())));
   }

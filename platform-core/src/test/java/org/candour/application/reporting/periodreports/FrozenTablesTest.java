@@ -26,7 +26,9 @@ class FrozenTablesTest {
   @Test
   void a_list_that_is_now_a_count_is_not_a_change_in_the_records() {
     List<ReportTable> sent =
-        List.of(frozen("Action | Owner | Due\nTrain | Police | May").get(0), ClosingNote.table());
+        List.of(
+            frozen("Action | Owner | Due\nTrain | Police | May").get(0),
+            ClosingNote.table(List.of()));
 
     assertThat(FrozenTables.differences(sent, frozen("7", "2"))).isEmpty();
   }
