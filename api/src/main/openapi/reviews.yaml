@@ -882,6 +882,7 @@ components:
       additionalProperties: false
       properties:
         place: { type: integer, format: int64, minimum: 1 }
+        kind: { type: string, enum: [summary, statement, other, copy], description: "What a file that is attached to the step is. A `copy` is a PDF of the signed-off version, and can replace it. The default is `other`." }
     PublicPageEntry:
       type: object
       description: Turns the public page on or off.
@@ -919,6 +920,7 @@ components:
       description: The content of the next edition.
       properties:
         otherNames: { description: Further names to search for. They are never published. }
+        fileKinds: { description: "The `kind` of each of the `files`, in the same order. Compare a `copy` with the signed-off version before you confirm." }
     MeetingSearch:
       x-record: org.candour.api.reviews.publication.MeetingSearchResource$MeetingSearchResponse
       description: What the search found in a public meeting's text and in each of its papers.

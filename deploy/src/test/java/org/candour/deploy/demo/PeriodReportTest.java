@@ -411,7 +411,8 @@ class PeriodReportTest {
                     "",
                     "",
                     List.of(),
-                    ""))
+                    "",
+                    Map.of()))
             .status()
             .draft()
             .orElseThrow()

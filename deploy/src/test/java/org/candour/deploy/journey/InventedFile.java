@@ -10,12 +10,12 @@ import org.apache.pdfbox.pdmodel.font.PDType1Font;
 import org.apache.pdfbox.pdmodel.font.Standard14Fonts;
 
 /** The file that people attach. */
-final class InventedFile {
+public final class InventedFile {
   static final String NAME = "paper.pdf";
 
   private InventedFile() {}
 
-  static byte[] pdf() {
+  public static byte[] pdf() {
     try (PDDocument document = new PDDocument()) {
       PDPage page = new PDPage();
       document.addPage(page);

@@ -26,24 +26,29 @@ import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.IdentifierMatch;
+import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.reporting.figures.FullReviews;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.publication.ReleaseSearch;
+import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.application.reviews.reports.ReportTask;
+import org.candour.deploy.PreviousRelease;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.document.read.inspect.TextLocation;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.publication.PublicationChecklist;
+import org.candour.engine.publication.ReleasableFiles;
 import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -262,8 +267,7 @@ class PublicationTest {
             STEP, Optional.empty(), "Other.txt", "Version three".getBytes(StandardCharsets.UTF_8));
 
     assertThat(refusal(review.prepare("Child A", later))).contains("not a signed-off version");
-    assertThat(refusal(review.prepare("Child A", signed, loose)))
-        .contains("not a signed-off version");
+    assertThat(refusal(review.prepare("Child A", loose))).contains("must be included");
     assertThat(refusal(review.prepare("Child A")))
         .contains("Version 1 of “Review report” is the signed-off one");
     review.confirmed("Child A", signed);
@@ -289,6 +293,66 @@ class PublicationTest {
     assertThat(refusal(review.prepare("Child A", copy)))
         .contains("not to publish the whole document");
     done(review.prepare("Child A", summary));
+  }
+
+  private long attachText(String text) {
+    return review.attach(
+        STEP, Optional.empty(), text + ".txt", text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void a_pdf_copy_is_published_as_the_report_beside_labelled_files() throws Exception {
+    review.signedOff("Child A was seven.", "whole");
+    long copy = review.attachPdf();
+    long summary = attachText("Three lessons");
+    long statement = attachText("We are sorry");
+    long other = attachText("A briefing");
+    var kinds =
+        Map.of(
+            copy,
+            PublishedFileKind.COPY,
+            summary,
+            PublishedFileKind.SUMMARY,
+            statement,
+            PublishedFileKind.STATEMENT);
+
+    new PreviousRelease(installation.store(), RollingUpgrade.RELEASE_1_2_LEASE)
+        .assertBlocks(() -> review.prepare("Child A", kinds, copy, summary, statement, other));
+    done(review.prepare("Child A", kinds, copy, summary, statement, other));
+    done(review.submit("sam", ""));
+    review.waitDays(7);
+    done(review.publicPage.turn(review.user("mo"), true));
+    assertThat(refusal(review.publish(true, ""))).contains("A second person");
+    done(review.confirm("sam"));
+    done(review.publish(true, ""));
+
+    assertThat(review.publicRow().files())
+        .extracting(ReleaseRow.PublicFile::label)
+        .containsExactly("Review report", "Summary", "Statement", "Document");
+    ReleaseView release = review.release();
+    var files =
+        ReleasableFiles.of(
+            release.review(), STEP, release.rules(), review.view("mo").caseView().history());
+    assertThat(files.withholds(release.status().live().orElseThrow().content().event())).isFalse();
+  }
+
+  @Test
+  void a_copy_must_be_a_pdf_of_the_version_that_is_signed_off_and_not_withheld() {
+    review.signedOff("Version one", "whole");
+    review.attachReport("Version two");
+    long text = attachText("Not a PDF");
+    long copy = review.attachPdf();
+    var asCopy = Map.of(copy, PublishedFileKind.COPY);
+
+    assertThat(refusal(review.prepare("Child A", Map.of(text, PublishedFileKind.COPY), text)))
+        .contains("must be a PDF");
+    done(review.prepare("Child A", asCopy, copy));
+    review.signOff("whole");
+    assertThat(refusal(review.submit("sam", ""))).contains("made from another version");
+    review.attachReport("Version three");
+    review.signOff("summary");
+    assertThat(refusal(review.prepare("Child A", asCopy, copy)))
+        .contains("A copy of “Review report” cannot be published");
   }
 
   @Test
@@ -337,7 +401,8 @@ class PublicationTest {
                 "Ruth Vale",
                 "",
                 List.of(),
-                "Neenee, Dai Pugh")));
+                "Neenee, Dai Pugh",
+                Map.of())));
 
     ReleaseSearch search = review.release().search().orElseThrow();
     assertThat(search.matches()).isEqualTo(1);
@@ -380,7 +445,8 @@ class PublicationTest {
                         "",
                         "",
                         List.of(),
-                        ""))))
+                        "",
+                        Map.of()))))
         .contains("name of the reviewer");
     review.markAwaitingScan(report);
     assertThat(refusal(review.prepare("Child A", report))).contains("virus scan");

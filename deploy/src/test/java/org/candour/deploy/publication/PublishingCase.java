@@ -40,10 +40,12 @@ import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.fixture.Commands;
 import org.candour.deploy.fixture.TestNode;
+import org.candour.deploy.journey.InventedFile;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PartnershipId;
@@ -206,6 +208,11 @@ public final class PublishingCase extends TestNode {
     }
   }
 
+  /** Attaches a PDF to the task of publishing, and returns its entry. */
+  public long attachPdf() {
+    return attach(STEP, Optional.empty(), "Copy.pdf", InventedFile.pdf());
+  }
+
   public Outcome<?> eraseFile(long sequence) {
     return attachments.erase(
         user("mo"), new AttachmentTarget.InCase(reference), sequence, "It is wrong.", NOW);
@@ -267,6 +274,11 @@ public final class PublishingCase extends TestNode {
   }
 
   public Outcome<PublicationView> prepare(String title, Long... files) {
+    return prepare(title, Map.of(), files);
+  }
+
+  public Outcome<PublicationView> prepare(
+      String title, Map<Long, PublishedFileKind> kinds, Long... files) {
     return execute(
         "mo",
         new PublicationCommand.PrepareRelease(
@@ -279,7 +291,8 @@ public final class PublishingCase extends TestNode {
             "Ruth Vale",
             "A date was wrong.",
             List.of(),
-            ""));
+            "",
+            kinds));
   }
 
   public Outcome<PublicationView> submit(String checker, String reason) {

@@ -2,6 +2,7 @@ package org.candour.deploy.simulation;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.reviews.publication.PublicationView;
@@ -107,7 +108,8 @@ record PublicationWork(Visit visit) {
                     release.rules().namesReviewer() ? "An independent reviewer" : "",
                     "",
                     List.of(),
-                    ""))
+                    "",
+                    Map.of()))
             .release(review, step)
             .orElseThrow();
     Optional<PersonId> checker =

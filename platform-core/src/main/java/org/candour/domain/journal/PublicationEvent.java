@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
@@ -19,6 +20,7 @@ public sealed interface PublicationEvent extends JournalEvent {
   String EDITION_NOTE = "edition-note";
   String OTHER_NAMES = "names-to-search-for";
   String MATCH_REASON = "match-reason";
+  String COPIED_VERSION = "copied-version";
   String ADDRESS = "web-address";
   String REASON = "reason";
 
@@ -45,6 +47,19 @@ public sealed interface PublicationEvent extends JournalEvent {
       files = List.copyOf(files);
       themes = List.copyOf(Objects.requireNonNullElse(themes, List.of()));
       answers = Map.copyOf(answers);
+    }
+
+    /** Returns what one of its files was declared to be. */
+    public PublishedFileKind kindOf(long file) {
+      return Stream.of(PublishedFileKind.values())
+          .filter(kind -> answers.containsKey(kind.keyFor(file)))
+          .findFirst()
+          .orElse(PublishedFileKind.OTHER);
+    }
+
+    /** Returns the files that were declared to be copies of the signed-off version. */
+    public List<Long> copies() {
+      return files.stream().filter(file -> kindOf(file) == PublishedFileKind.COPY).toList();
     }
   }
 

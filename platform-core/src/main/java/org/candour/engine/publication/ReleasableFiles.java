@@ -13,10 +13,10 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
-import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -49,17 +49,18 @@ public record ReleasableFiles(
     return document().filter(document -> !isWithheld(answer));
   }
 
-  /** Returns the document that must be published whichever answer the step is given. */
-  public Optional<ReviewDocument> alwaysRequired() {
-    boolean answerWithholds =
-        review.type().step(step).orElse(null) instanceof Step.Obligation duty
-            && duty.answers().stream().anyMatch(answer -> rules.withheldIf().contains(answer.id()));
-    return answerWithholds ? Optional.empty() : required(Optional.empty());
+  /** Returns the version that must be published, either itself or as a copy. */
+  public Optional<DocumentVersion> original(Optional<String> answer) {
+    return required(answer).flatMap(this::approved);
   }
 
-  /** Whether a file was attached to the step, but cannot replace the document. */
-  public boolean hasUnusableAttachment() {
-    return alwaysRequired().isPresent() && attachedToStep().findAny().isPresent();
+  /** Returns what the public page calls one of a draft's files. */
+  public String label(PublicationEvent.ReleasePrepared draft, long file) {
+    PublishedFileKind kind = draft.kindOf(file);
+    return document()
+        .filter(main -> kind == PublishedFileKind.COPY)
+        .map(ReviewDocument::name)
+        .orElse(kind.label());
   }
 
   /** Returns the version of the document that is newer than the approved one, if there is one. */
@@ -82,6 +83,7 @@ public record ReleasableFiles(
   public boolean withholds(PublicationEvent.ReleasePrepared draft) {
     return !rules.withheldIf().isEmpty()
         && rules.document().isPresent()
+        && draft.copies().isEmpty()
         && entries.stream()
             .filter(known -> draft.files().contains(known.sequence()))
             .noneMatch(
@@ -117,8 +119,8 @@ public record ReleasableFiles(
   }
 
   /**
-   * Returns the signed-off documents. If the review's document is not what is published, it is left
-   * out, and the files attached to the step itself are offered in its place.
+   * Returns the signed-off documents, and the files attached to the step itself. The review's
+   * document is left out if it is not what is published.
    */
   public List<Releasable> all(Optional<String> answer) {
     boolean withDocument = required(answer).isPresent();
@@ -129,7 +131,7 @@ public record ReleasableFiles(
             .sorted(Comparator.comparing(document -> !isMain(document)))
             .flatMap(document -> releasable(document).stream());
     Set<Long> restricted = restrictedFiles();
-    return Stream.concat(approved, withDocument ? Stream.empty() : attachedToStep())
+    return Stream.concat(approved, attachedToStep())
         .filter(file -> !restricted.contains(file.sequence()))
         .toList();
   }
@@ -139,11 +141,16 @@ public record ReleasableFiles(
         .map(file -> new Releasable(file.sequence(), document.name(), Optional.of(file.number())));
   }
 
-  /** Returns the required document, or else the only file attached to the step since a draft. */
+  /**
+   * Returns the required document unless a draft has its copy, or else the only file attached to
+   * the step since that draft.
+   */
   public Optional<Long> intended(Optional<ReleaseDraft> draft) {
     Optional<ReviewDocument> document = required(draft.flatMap(last -> last.event().answer()));
     if (document.isPresent()) {
-      return approved(document.get()).map(DocumentVersion::sequence);
+      return approved(document.get())
+          .filter(version -> draft.filter(last -> hasCopyOf(last.event(), version)).isEmpty())
+          .map(DocumentVersion::sequence);
     }
     long since = draft.map(ReleaseDraft::number).orElse(0L);
     List<Long> added = attachedToStep().map(Releasable::sequence).filter(at -> at > since).toList();
@@ -184,7 +191,10 @@ public record ReleasableFiles(
     return attached.stream()
         .filter(known -> !replaced.contains(known.sequence()))
         .filter(known -> !hashOf(known).isEmpty() && !hashes.contains(hashOf(known)))
-        .map(known -> new Releasable(known.sequence(), "Document", Optional.empty()));
+        .map(
+            known ->
+                new Releasable(
+                    known.sequence(), PublishedFileKind.OTHER.label(), Optional.empty()));
   }
 
   private static String hashOf(KnownEntry known) {
@@ -218,7 +228,9 @@ public record ReleasableFiles(
     Optional<DocumentVersion> version = document.flatMap(this::approved);
     if (document.isPresent() && version.isEmpty()) {
       problems.add(notApproved(document.get()));
-    } else if (document.isPresent() && !draft.files().contains(version.orElseThrow().sequence())) {
+    } else if (document.isPresent()
+        && draft.copies().isEmpty()
+        && !draft.files().contains(version.orElseThrow().sequence())) {
       problems.add(
           Reason.input(
                   "files",
@@ -227,9 +239,12 @@ public record ReleasableFiles(
                           version.orElseThrow().number(),
                           document.get().name(),
                           needsSignOff(document.get()) ? "signed-off" : "latest"))
-              .withRemedy("Select it, or attach a corrected version."));
+              .withRemedy("Select it or a PDF copy of it, or attach a corrected version."));
     }
-    if (draft.files().stream().anyMatch(restrictedFiles()::contains)) {
+    problemWithKinds(draft).ifPresent(problems::add);
+    Stream<Long> copied =
+        version.filter(found -> !draft.copies().isEmpty()).map(DocumentVersion::sequence).stream();
+    if (Stream.concat(draft.files().stream(), copied).anyMatch(restrictedFiles()::contains)) {
       problems.add(
           Reason.input(
                   "files",
@@ -250,5 +265,65 @@ public record ReleasableFiles(
               .withRemedy("Select only the files that are offered."));
     }
     return problems;
+  }
+
+  private Optional<Reason> problemWithKinds(PublicationEvent.ReleasePrepared draft) {
+    if (documents().versions().stream()
+        .anyMatch(version -> draft.kindOf(version.sequence()) != PublishedFileKind.OTHER)) {
+      return refusal(
+          "Only a file that is attached to this task can be a summary, a statement or a copy.",
+          "Do not label a version of one of the review’s documents.");
+    }
+    if (draft.copies().isEmpty()) {
+      return Optional.empty();
+    }
+    if (document().isEmpty()) {
+      return refusal(
+          "This task has no signed-off document to copy.", "Label the file as something else.");
+    }
+    String name = "“" + document().orElseThrow().name() + "”";
+    if (isWithheld(draft.answer())) {
+      return refusal(
+          "A copy of "
+              + name
+              + " cannot be published, because the decision is not to publish the whole document.",
+          "Leave the copy out.");
+    }
+    if (draft.copies().size() > 1) {
+      return refusal("Only one file can be the copy of " + name + ".", "Leave the others out.");
+    }
+    if (!isPdf(draft.copies().get(0))) {
+      return refusal(
+          "The copy of " + name + " must be a PDF.",
+          "Save the signed-off version as a PDF, and attach that to this task.");
+    }
+    return original(draft.answer())
+        .filter(version -> !hasCopyOf(draft, version))
+        .flatMap(
+            version ->
+                refusal(
+                    "The copy is older than version "
+                        + version.number()
+                        + " of "
+                        + name
+                        + ", or was made from another version.",
+                    "Attach a PDF of that version to this task."));
+  }
+
+  private static Optional<Reason> refusal(String message, String remedy) {
+    return Optional.of(Reason.input("files", message).withRemedy(remedy));
+  }
+
+  private boolean isPdf(long sequence) {
+    return entries.stream()
+        .filter(known -> known.sequence() == sequence)
+        .flatMap(known -> known.event().attachedFile().stream())
+        .anyMatch(file -> file.type().equals("application/pdf"));
+  }
+
+  private static boolean hasCopyOf(
+      PublicationEvent.ReleasePrepared draft, DocumentVersion version) {
+    return draft.textOf(PublicationEvent.COPIED_VERSION).equals(Integer.toString(version.number()))
+        && draft.copies().stream().anyMatch(copy -> copy > version.sequence());
   }
 }

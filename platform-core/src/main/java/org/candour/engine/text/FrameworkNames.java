@@ -23,6 +23,7 @@ import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.PastStep;
 import org.candour.domain.journal.ProtectionEvent.ProtectionReviewed;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -123,6 +124,7 @@ public final class FrameworkNames {
       case PublicationEvent.OTHER_NAMES -> "Other names to search for";
       case PublicationEvent.EDITION_NOTE -> "What has changed";
       case PublicationEvent.MATCH_REASON -> "Why the details found can be published";
+      case PublicationEvent.COPIED_VERSION -> "Version that was copied";
       case PublicationEvent.ADDRESS -> "Web address";
       case ScrutinyAuditEvent.OWN_OPTION -> "Scrutineer’s own decision";
       case ScrutinyAuditEvent.OWN_REASONS -> "Scrutineer’s reasons";
@@ -136,7 +138,11 @@ public final class FrameworkNames {
       case AttachedFile.NAME -> "File";
       case AttachedFile.FROM_REFERRER -> "Sent by the referrer";
       case AttachedFile.HASH -> "SHA-256 of the file";
-      default -> Referrer.field(id).map(Field::label).orElse(id);
+      default ->
+          Referrer.field(id)
+              .map(Field::label)
+              .or(() -> PublishedFileKind.ofKey(id).map(PublishedFileKind::label))
+              .orElse(id);
     };
   }
 

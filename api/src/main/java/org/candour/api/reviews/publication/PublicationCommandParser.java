@@ -1,5 +1,6 @@
 package org.candour.api.reviews.publication;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.domain.form.WebAddress;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.PublishedFileKind;
 
 /** Parses requests for publication commands. The {@code do} field selects the command. */
 public record PublicationCommandParser(
@@ -37,17 +39,27 @@ public record PublicationCommandParser(
   }
 
   private PublicationCommand prepare() {
+    Map<Long, PublishedFileKind> kinds = new HashMap<>();
+    List<Long> files = json.objects("files", file -> chosenFile(file, kinds));
     return new PublicationCommand.PrepareRelease(
         review,
         step,
         json.optionalText("answer"),
-        json.objects("files", file -> file.sequenceNumber("place")),
+        files,
         json.text("title"),
         json.narrative("summary"),
         json.optionalText("reviewer").orElse(""),
         json.optionalText("editionNote").orElse(""),
         List.copyOf(json.texts("themes")),
-        json.optionalText("otherNames").orElse(""));
+        json.optionalText("otherNames").orElse(""),
+        kinds);
+  }
+
+  private static long chosenFile(JsonRequest file, Map<Long, PublishedFileKind> kinds) {
+    long sequence = file.sequenceNumber("place");
+    file.optionalOneOf("kind", PublishedFileKind.byCode())
+        .ifPresent(kind -> kinds.put(sequence, kind));
+    return sequence;
   }
 
   private PublicationCommand submit() {

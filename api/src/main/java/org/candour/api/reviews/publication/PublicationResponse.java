@@ -78,7 +78,10 @@ public record PublicationResponse(
                           draft.reviewer(),
                           draft.editionNote(),
                           draft.themes(),
-                          draft.otherNames())),
+                          draft.otherNames(),
+                          draft.event().files().stream()
+                              .map(file -> draft.event().kindOf(file).code())
+                              .toList())),
           release.problems().stream().map(Reason::message).toList(),
           release.search().map(ReleaseSearch::parts),
           release.search().map(ReleaseSearch::searchedFor),
@@ -117,7 +120,8 @@ public record PublicationResponse(
       String reviewer,
       String editionNote,
       List<String> themes,
-      String otherNames) {}
+      String otherNames,
+      List<String> fileKinds) {}
 
   /** A person who can be asked to confirm. */
   public record CheckerResponse(String person, String name) {}

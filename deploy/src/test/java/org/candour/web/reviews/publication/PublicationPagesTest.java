@@ -24,6 +24,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.http.PublicUrl;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseNotices;
@@ -91,6 +92,8 @@ class PublicationPagesTest {
             "Prepare the bulletin",
             "/action",
             "/back",
+            List.of(),
+            List.of(),
             List.of(),
             List.of(),
             "",
@@ -235,18 +238,34 @@ class PublicationPagesTest {
         .contains("/documents/report\">attach a new version", "This reopens sign-off")
         .doesNotContain("cannot be published");
 
-    attachToStep();
-    assertThat(prepareForm()).contains("cannot be published in place of “Review report”");
-
     long clean = review.attachReport("A child was seven.");
-    assertThat(tab("mo"))
-        .contains("Version 2 of “Review report”</a> is waiting for sign-off")
-        .doesNotContain("cannot be published in place of");
+    assertThat(tab("mo")).contains("Version 2 of “Review report”</a> is waiting for sign-off");
 
     review.signOff("whole");
     assertThat(prepareForm())
         .contains("value=\"" + clean + "\" checked")
         .doesNotContain("waiting for sign-off");
+  }
+
+  @Test
+  void a_copy_keeps_its_label_on_the_form_and_the_second_person_is_asked_to_compare_it() {
+    long report = review.signedOff("Child A was seven.", "whole");
+    long copy = review.attachPdf();
+    done(review.prepare("Child A", Map.of(copy, PublishedFileKind.COPY), copy));
+    done(
+        review.execute(
+            "mo",
+            PrepareReleaseForm.command(
+                REVIEW,
+                PublishingCase.STEP,
+                PrepareReleaseForm.initial(view(), review.release()))));
+
+    assertThat(prepareForm())
+        .contains(
+            "What is “Copy.pdf”?", "value=\"copy\" selected", "value=\"" + copy + "\" checked")
+        .doesNotContain("value=\"" + report + "\" checked");
+    done(review.submit("sam", ""));
+    assertThat(tab("sam")).contains("Compare it with", "Review report (PDF");
   }
 
   @Test

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 
@@ -21,6 +23,7 @@ public sealed interface PublicationCommand extends Command {
    *
    * @param files the sequence numbers of the entries that attached its files
    * @param otherNames further names and nicknames to search for
+   * @param kinds what the files that were attached to the step are, by sequence number
    */
   @Stored("PrepareRelease")
   @CommandLabel("Prepare a publication")
@@ -34,11 +37,13 @@ public sealed interface PublicationCommand extends Command {
       String reviewer,
       String editionNote,
       List<String> themes,
-      String otherNames)
+      String otherNames,
+      Map<Long, PublishedFileKind> kinds)
       implements PublicationCommand {
     public PrepareRelease {
       themes = Objects.requireNonNullElse(themes, List.of());
       otherNames = Objects.requireNonNullElse(otherNames, "");
+      kinds = new TreeMap<>(Objects.requireNonNullElse(kinds, Map.of()));
     }
   }
 

@@ -50,6 +50,7 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.SamplingEvent;
 import org.candour.domain.journal.ScrutinyEvent;
@@ -301,10 +302,13 @@ public final class JournalFormat {
     List<String> themes();
   }
 
-  /** Also omits empty names, for the same reason. */
+  /** Also omits empty names and kinds, for the same reason. */
   interface PrepareReleaseMixin extends ThemesMixin {
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     String otherNames();
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Map<Long, PublishedFileKind> kinds();
   }
 
   /** Omits an absent document, to match entries written before the field existed. */

@@ -21,6 +21,8 @@ import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
@@ -80,6 +82,7 @@ public final class RollingUpgrade {
     if (refuses(event.getClass(), tx)
         || (asksAboutAddress(event) && isOlderServing(OldestReader.UNRELEASED, tx))
         || (needsSummaryPage(event) && isOlderServing(OldestReader.UNRELEASED, tx))
+        || (labelsFiles(event) && isOlderServing(OldestReader.UNRELEASED, tx))
         || (answersInReport(event) && isOlderServing(OldestReader.RELEASE_1_1, tx))) {
       throw RollbackException.refused(UPGRADING);
     }
@@ -199,6 +202,12 @@ public final class RollingUpgrade {
     return ReportStatus.signerOf(event).isPresent()
         ? ReportStatus.layoutOf(event) >= ReportStatus.FIRST_WITH_SUMMARY
         : ReportBoxIds.savedBy(event).findAny().isPresent();
+  }
+
+  /** Release 1.2.0 would drop the labels, and count a copy as a report that was kept back. */
+  private static boolean labelsFiles(JournalEvent event) {
+    return event instanceof PublicationEvent.ReleasePrepared draft
+        && draft.files().stream().anyMatch(file -> draft.kindOf(file) != PublishedFileKind.OTHER);
   }
 
   /** Release 1.0.0 would print the report without these answers. */

@@ -10,6 +10,7 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.engine.learning.Bulletin;
 import org.candour.engine.publication.ReleaseDraft;
@@ -48,14 +49,14 @@ public final class BulletinContent {
         content.event().files().stream()
             .flatMap(sequence -> Stream.ofNullable(files.get(sequence)))
             .filter(file -> file.state() == FileView.State.OPENS)
-            .map(BulletinContent::file)
+            .map(file -> file(file, content.event().kindOf(file.sequence())))
             .toList(),
         content.themes());
   }
 
-  private static ReleaseRow.PublicFile file(FileView file) {
+  private static ReleaseRow.PublicFile file(FileView file, PublishedFileKind kind) {
     ReleaseView.OfferedFile offered =
-        new ReleaseView.OfferedFile(file, "Document", Optional.empty());
+        new ReleaseView.OfferedFile(file, kind.label(), Optional.empty());
     return new ReleaseRow.PublicFile(
         file.id(), offered.label(), file.file().type(), offered.extension(), file.file().length());
   }

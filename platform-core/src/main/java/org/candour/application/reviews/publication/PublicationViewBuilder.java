@@ -19,6 +19,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.publication.ReleaseRepository;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReleaseKind;
@@ -104,7 +105,11 @@ final class PublicationViewBuilder {
     ReleaseStatus status = ReleaseStatus.of(review.review(), step.step().id(), view.history());
     ReleasableFiles releasable = ReleasableFiles.of(review, step.step().id(), rules, journal);
     List<ReleaseView.OfferedFile> offered = offered((Step.Obligation) step.step(), releasable);
-    List<ReleaseView.OfferedFile> draftFiles = draftFiles(status, offered);
+    List<ReleaseView.OfferedFile> draftFiles =
+        status
+            .draft()
+            .map(draft -> draftFiles(draft.event(), offered, releasable))
+            .orElse(List.of());
     boolean owns = holds(step.step().owner(), review, request.person());
     boolean manages = owns || request.caller().inBusinessUnit();
     return new ReleaseView(
@@ -161,11 +166,20 @@ final class PublicationViewBuilder {
         .toList();
   }
 
-  private List<ReleaseView.OfferedFile> draftFiles(
-      ReleaseStatus status, List<ReleaseView.OfferedFile> offered) {
-    return status.draft().stream()
-        .flatMap(draft -> draft.event().files().stream())
+  private static List<ReleaseView.OfferedFile> draftFiles(
+      PublicationEvent.ReleasePrepared draft,
+      List<ReleaseView.OfferedFile> offered,
+      ReleasableFiles releasable) {
+    return draft.files().stream()
         .flatMap(sequence -> offered.stream().filter(file -> file.file().sequence() == sequence))
+        .map(
+            file ->
+                file.isAttachedToStep()
+                    ? new ReleaseView.OfferedFile(
+                        file.file(),
+                        releasable.label(draft, file.file().sequence()),
+                        file.version())
+                    : file)
         .toList();
   }
 

@@ -19,8 +19,10 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.publication.ReleasableFiles;
 
 /**
  * Maps a command to events, and refuses what only the search or the stored files can show.
@@ -71,12 +73,7 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
             .flatMap(file -> PublicationViewBuilder.unopenable(file).stream())
             .distinct()
             .toList());
-    return new PublicationEvent.ReleasePrepared(
-        command.review(),
-        command.step(),
-        command.answer(),
-        command.files(),
-        command.themes(),
+    Map<String, Value> answers =
         texts(
             Map.of(
                 PublicationEvent.TITLE,
@@ -90,7 +87,37 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
                 PublicationEvent.EDITION_NOTE,
                 release.status().editions().isEmpty()
                     ? ""
-                    : TextInput.singleLine(command.editionNote()))));
+                    : TextInput.singleLine(command.editionNote())));
+    answers.putAll(declarations(command));
+    return new PublicationEvent.ReleasePrepared(
+        command.review(),
+        command.step(),
+        command.answer(),
+        command.files(),
+        command.themes(),
+        answers);
+  }
+
+  /** A copy is declared with the version that it copies, so that a later sign-off rules it out. */
+  private Map<String, Value> declarations(PublicationCommand.PrepareRelease command) {
+    Map<String, Value> answers = new HashMap<>();
+    for (long file : command.files()) {
+      PublishedFileKind kind = command.kinds().getOrDefault(file, PublishedFileKind.OTHER);
+      if (kind != PublishedFileKind.OTHER) {
+        answers.put(kind.keyFor(file), new Value.YesNo(true));
+      }
+      if (kind == PublishedFileKind.COPY) {
+        ReleasableFiles.of(
+                release.review(), command.step(), release.rules(), view.caseView().history())
+            .original(command.answer())
+            .ifPresent(
+                version ->
+                    answers.put(
+                        PublicationEvent.COPIED_VERSION,
+                        new Value.Text(Integer.toString(version.number()))));
+      }
+    }
+    return answers;
   }
 
   private JournalEvent submit(PublicationCommand.SubmitRelease command) {

@@ -58,6 +58,11 @@ public record ReleaseView(
    * @param version its number, if it is a signed-off version of a document
    */
   public record OfferedFile(FileView file, String label, Optional<Integer> version) {
+    /** Whether it is not one of the review's documents, so that the user says what it is. */
+    public boolean isAttachedToStep() {
+      return version.isEmpty();
+    }
+
     /** Returns its extension, which matches its content. */
     public String extension() {
       return file.name().substring(file.name().lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);

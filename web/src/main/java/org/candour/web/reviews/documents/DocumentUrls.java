@@ -19,7 +19,7 @@ public final class DocumentUrls {
     return ReviewUrls.document(CaseHeader.url(view), review, document);
   }
 
-  static String download(CaseView view, DocumentVersion version) {
+  public static String download(CaseView view, DocumentVersion version) {
     return CaseHeader.url(view) + Urls.of("files", version.file().id());
   }
 

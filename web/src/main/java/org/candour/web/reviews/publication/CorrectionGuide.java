@@ -15,10 +15,8 @@ import org.candour.web.reviews.documents.DocumentUrls;
  * @param href the document's page, where a new version is attached
  * @param needsSignOff whether a new version must be signed off before it can be published
  * @param waiting the number of a newer version that is not signed off; empty if there is none
- * @param unusedFile whether a file attached to the step cannot be published in its place
  */
-public record CorrectionGuide(
-    String document, String href, boolean needsSignOff, String waiting, boolean unusedFile) {
+public record CorrectionGuide(String document, String href, boolean needsSignOff, String waiting) {
 
   static ReleasableFiles files(CaseView view, ReleaseView release) {
     return ReleasableFiles.of(
@@ -38,7 +36,6 @@ public record CorrectionGuide(
         document.name(),
         DocumentUrls.page(view, files.review().review(), document.id()),
         files.needsSignOff(document),
-        files.awaitingSignOff().map(DocumentVersion::number).map(Object::toString).orElse(""),
-        files.hasUnusableAttachment());
+        files.awaitingSignOff().map(DocumentVersion::number).map(Object::toString).orElse(""));
   }
 }

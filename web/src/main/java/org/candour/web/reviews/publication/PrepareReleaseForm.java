@@ -1,7 +1,9 @@
 package org.candour.web.reviews.publication;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.candour.application.cases.CaseView;
@@ -9,6 +11,7 @@ import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.learning.Themes;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.learning.LearningJournal;
@@ -53,7 +56,22 @@ final class PrepareReleaseForm {
         REVIEWER.find(data).orElse(""),
         EDITION_NOTE.find(data).orElse(""),
         THEMES.find(data).orElse(List.of()),
-        OTHER_NAMES.find(data).orElse(""));
+        OTHER_NAMES.find(data).orElse(""),
+        kinds(files, data));
+  }
+
+  /** Returns the name of the control that says what a file is. */
+  static String kindControl(long file) {
+    return "kind-" + file;
+  }
+
+  private static Map<Long, PublishedFileKind> kinds(List<Long> files, FormData data) {
+    Map<Long, PublishedFileKind> kinds = new HashMap<>();
+    for (long file : files) {
+      Optional.ofNullable(PublishedFileKind.byCode().get(data.text(kindControl(file))))
+          .ifPresent(kind -> kinds.put(file, kind));
+    }
+    return kinds;
   }
 
   /** Returns the form as it first appears: the current draft, or else the latest edition. */
@@ -68,7 +86,11 @@ final class PrepareReleaseForm {
   }
 
   private static FormData fromDraft(ReleaseDraft draft) {
-    return FormData.empty()
+    FormData kinds = FormData.empty();
+    for (long file : draft.event().files()) {
+      kinds = kinds.with(kindControl(file), draft.event().kindOf(file).code());
+    }
+    return kinds
         .with(ANSWER.name(), draft.event().answer().orElse(""))
         .with(TITLE.name(), draft.title())
         .with(SUMMARY.name(), draft.summary())

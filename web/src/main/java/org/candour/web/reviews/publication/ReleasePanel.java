@@ -23,11 +23,13 @@ import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.candour.web.meetings.MeetingTaskLinks;
+import org.candour.web.reviews.documents.DocumentUrls;
 
 /**
  * View model of what one step publishes. Absent texts and URLs are empty.
@@ -60,12 +62,14 @@ public record ReleasePanel(
    * The next edition, and what checking it found.
    *
    * @param matchReason why the details that the search found can be published
+   * @param originals the signed-off version, if the draft has a copy to compare with it
    */
   public record Draft(
       List<ReleaseArticle> preview,
       List<ReasonView> problems,
       List<ReleaseSearch> search,
-      String matchReason) {}
+      String matchReason,
+      List<Link> originals) {}
 
   /** One line of the checklist. */
   public record ChecklistLine(
@@ -141,7 +145,21 @@ public record ReleasePanel(
         preview.stream().toList(),
         ReasonView.of(release.problems()),
         release.search().stream().toList(),
-        matchReason);
+        matchReason,
+        originals(view.caseView(), release));
+  }
+
+  private static List<Link> originals(CaseView view, ReleaseView release) {
+    return release
+        .status()
+        .draft()
+        .map(ReleaseDraft::event)
+        .filter(draft -> !draft.copies().isEmpty())
+        .flatMap(draft -> CorrectionGuide.files(view, release).original(draft.answer()))
+        .map(
+            version -> Link.to("version " + version.number(), DocumentUrls.download(view, version)))
+        .stream()
+        .toList();
   }
 
   static String heading(PublicationView view, ReleaseView release) {
