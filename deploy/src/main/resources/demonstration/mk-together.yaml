@@ -688,7 +688,7 @@
     - { by: grace-adeyemi, at: final-report, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-20 09:00 }
     - { by: grace-adeyemi, at: final-report, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, basis: report, happened: T-20 09:00 }
     - { by: grace-adeyemi, at: final-report, do: take-chair, person: priya-nair, basis: report, happened: T-20 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: decide-item, item: $item, option: signed-off, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], basis: report, happened: T-20 10:00 }
+    - { by: grace-adeyemi, at: final-report, do: decide-item, item: $item, option: signed-off, matchReason: His sister asked to be named., votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], basis: report, happened: T-20 10:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-shown-report, member: relative-1, outcome: done, basis: report, happened: T-15 11:00 }
     - { by: grace-adeyemi, call: mktsp, as: partnership-considers, startsAt: T-5 09:00, mode: in-room, basis: report, happened: T-6 08:00 }
     - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, basis: report, happened: T-6 08:05 }
@@ -698,7 +698,7 @@
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, basis: report, happened: T-5 09:00 }
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: colin-west, as: member, mode: in-room, seat: mental-health, basis: report, happened: T-5 09:00 }
     - { by: grace-adeyemi, at: partnership-considers, do: take-chair, person: helen-marsh, basis: report, happened: T-5 09:00 }
-    - { by: grace-adeyemi, at: partnership-considers, do: decide-item, item: $item, option: considered, votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], basis: report, happened: T-5 10:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: decide-item, item: $item, option: considered, matchReason: His sister asked to be named., votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], basis: report, happened: T-5 10:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told-date, member: relative-1, outcome: done, basis: report, happened: T-3 11:00 }
     - { by: grace-adeyemi, do: prepare-release, review: review-1, step: publication, title: "Safeguarding Adult Review: Adult Birch", summary: "This fictional review is about Birch, who was discharged from hospital twice without a care plan. It recommends that one named worker follows each discharge.", reviewer: Judith Penrose }
 

@@ -22,6 +22,7 @@ import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicationCommand;
+import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.identifiers.CaseIdentifiers;
@@ -31,6 +32,8 @@ import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.application.reporting.figures.FullReviews;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.application.reviews.documents.DocumentService;
+import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.application.reviews.publication.ReleaseSearch;
 import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.application.reviews.reports.ReportTask;
@@ -353,6 +356,65 @@ class PublicationTest {
     review.signOff("summary");
     assertThat(refusal(review.prepare("Child A", asCopy, copy)))
         .contains("A copy of “Review report” cannot be published");
+  }
+
+  private Optional<List<String>> namesFound(String person) {
+    DocumentService documents = review.casework.documents();
+    DocumentsView all = documents.view(review.user(person), review.reference).orElseThrow();
+    return documents.namesFound(all, all.find(REVIEW, "report").orElseThrow());
+  }
+
+  private Outcome<CaseView> decide(
+      String option, Map<String, Value> answers, CommandOptions options) {
+    return review.record(
+        "dee", new DecisionCommand.Decide(REVIEW, "sign", option, answers), options);
+  }
+
+  @Test
+  void each_draft_is_checked_and_only_signing_off_its_matches_needs_a_reason() {
+    CommandOptions now = CommandOptions.now();
+    review.attachReport("Mrs Alder was not told.");
+    done(review.record("mo", PublishingCase.step("write", Map.of()), now));
+
+    assertThat(namesFound("mo")).contains(List.of("Alder"));
+    assertThat(refusal(decide("whole", Map.of(), now))).contains("“Alder”");
+    done(decide("amend", Map.of("changes", new Value.Text("Remove the surname.")), now));
+    review.attachReport("Her mother was not told.");
+    done(review.record("mo", PublishingCase.step("write", Map.of()), now));
+    assertThat(namesFound("mo")).contains(List.of());
+    done(decide("whole", Map.of(), now));
+  }
+
+  @Test
+  void a_draft_shows_a_reader_no_match_with_a_case_that_they_cannot_read() {
+    review.refer(
+        review.user("mo"),
+        new ReferralCommand.Refer(
+            "appraisal",
+            "council",
+            Map.of(
+                "child-name",
+                new Value.Text("Tomos Penrice"),
+                "born",
+                new Value.Moment(new OnDate(LocalDate.of(2015, 2, 3)))),
+            Map.of()));
+    review.attachReport("Tomos Penrice knew Mrs Alder.");
+    done(review.record("mo", PublishingCase.step("write", Map.of()), CommandOptions.now()));
+
+    assertThat(namesFound("mo")).contains(List.of("Tomos Penrice", "Alder"));
+    assertThat(namesFound("dee")).contains(List.of("Alder"));
+  }
+
+  @Test
+  void an_earlier_client_signs_off_matches_without_a_reason_and_is_flagged() {
+    review.attachReport("Mrs Alder was not told.");
+    done(review.record("mo", PublishingCase.step("write", Map.of()), CommandOptions.now()));
+
+    assertThat(
+            done(decide("whole", Map.of(), CommandOptions.now().with(Strictness.RELEASE_1_2)))
+                .history())
+        .flatMap(entry -> entry.verdict().marks())
+        .anyMatch(flag -> flag.says().contains("name check"));
   }
 
   @Test

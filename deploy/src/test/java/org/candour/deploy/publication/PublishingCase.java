@@ -245,7 +245,11 @@ public final class PublishingCase extends TestNode {
   }
 
   public void signOff(String option) {
-    done(record("dee", new DecisionCommand.Decide(REVIEW, "sign", option, Map.of()), NOW));
+    done(
+        record(
+            "dee",
+            new DecisionCommand.Decide(REVIEW, "sign", option, Map.of()),
+            NOW.confirmingMatches("The family asked for it.")));
   }
 
   /** Writes the report, signs it off and sends the notice. Returns the report's entry. */

@@ -24,6 +24,7 @@ import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -37,6 +38,7 @@ import org.candour.engine.access.Reach;
 import org.candour.engine.protections.MaskedEdit;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Strictness;
 
 /**
  * Applies the {@link DisclosureCheck} to every entry on its way into a case's, a matter's or a
@@ -92,13 +94,61 @@ public record DisclosureGate(CommandContext context, List<MaskedEdit.Text> edite
     added.forEach(
         entry ->
             texts.reportSignedOffBy(entry).ifPresent(report -> checkReceivedReport(texts, report)));
+    List<JournalEntry> checked =
+        row.map(found -> checkSignOffs(found, texts, added, shown)).orElse(added);
     if (shown.isEmpty()) {
-      return added;
+      return checked;
     }
     String reason = context.options().matchReason().orElseThrow(() -> refusal(shown));
     return Stream.concat(
-            added.stream(), Stream.of(confirmation(added.get(added.size() - 1), shown, reason)))
+            checked.stream(), Stream.of(confirmation(added.get(added.size() - 1), shown, reason)))
         .toList();
+  }
+
+  /**
+   * Adds the matches in any draft that is signed off to those that need a reason. An earlier
+   * client's entry is flagged instead, unless it gives one.
+   */
+  private List<JournalEntry> checkSignOffs(
+      CaseRow row,
+      SharedTexts texts,
+      List<JournalEntry> added,
+      Map<SharedPassage, List<Hit>> shown) {
+    SignOffCheck signOffs = new SignOffCheck(context.request(), row, texts.journal());
+    boolean needsReason =
+        context.options().strictness().includes(Strictness.FULL)
+            || context.options().matchReason().isPresent();
+    List<JournalEntry> checked = new ArrayList<>();
+    for (JournalEntry entry : added) {
+      Map<SharedPassage, List<Hit>> found = new LinkedHashMap<>();
+      for (SharedPassage draft : signOffs.signedOffBy(entry, context.fileTexts())) {
+        found.put(
+            draft,
+            new DisclosureCheck(context.request()).search(draft.text(), draft.scope()).shown());
+      }
+      found.values().removeIf(List::isEmpty);
+      if (needsReason && entry.effective()) {
+        shown.putAll(found);
+      }
+      checked.add(needsReason || found.isEmpty() ? entry : flagged(entry));
+    }
+    return checked;
+  }
+
+  private static JournalEntry flagged(JournalEntry entry) {
+    Verdict verdict = entry.verdict();
+    List<EntryFlag> marks = new ArrayList<>(verdict.marks());
+    marks.add(
+        new EntryFlag(
+            EntryFlag.Kind.NOTE,
+            Optional.empty(),
+            "Signed off without a reason for the details that the name check found."));
+    return new JournalEntry(
+        entry.subject(),
+        entry.sequence(),
+        entry.metadata(),
+        entry.event(),
+        new Verdict(verdict.effective(), marks, verdict.criteria()));
   }
 
   /** The minutes of a case's item are stored under the item's id. */
@@ -153,8 +203,8 @@ public record DisclosureGate(CommandContext context, List<MaskedEdit.Text> edite
   }
 
   /**
-   * A sign-off is never refused for the report's words, but a body that does not read the case
-   * receives it next.
+   * Whatever reason was given at sign-off, the business unit is told of matches in a report that a
+   * body receives without reading the case.
    */
   private void checkReceivedReport(SharedTexts texts, JournalEntry report) {
     context

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentSearch;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.CommandOptions;
@@ -13,6 +14,7 @@ import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.disclosure.SignOffCheck;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
@@ -50,6 +52,39 @@ public record DocumentService(
                     all.caseView().caller().user().partnership(),
                     latest.version().file().id(),
                     headings));
+  }
+
+  /**
+   * Returns what the name check finds in the latest draft of a report that is to be published.
+   * Empty if it is not such a draft, or the user cannot open it.
+   */
+  public Optional<List<String>> namesFound(DocumentsView all, DocumentView document) {
+    CaseView view = all.caseView();
+    return document
+        .latest()
+        .filter(latest -> latest.state() == FileView.State.OPENS)
+        .filter(
+            latest ->
+                latest.status() == DocumentView.Status.DRAFT
+                    || latest.status() == DocumentView.Status.NOT_SIGNED_OFF)
+        .filter(
+            latest ->
+                view.assessment()
+                    .review(document.review())
+                    .filter(
+                        review -> SignOffCheck.appliesTo(review.type(), document.document().id()))
+                    .isPresent())
+        .flatMap(
+            latest ->
+                queries.ofCase(
+                    view.caller().user(),
+                    view.reference(),
+                    (request, opened) ->
+                        attachments
+                            .text(request, latest.version().file().id())
+                            .map(
+                                new SignOffCheck(request, opened.row(), opened.journal().entries())
+                                    ::wordsFoundIn)));
   }
 
   /** Returns the documents and logs the access. Empty if the user has no access to the case. */

@@ -154,7 +154,13 @@ public class DocumentController extends AbstractTaskController {
     }
     DocumentView shown = found(documents.find(review, document));
     List<String> missing = documentService.missingSections(documents, shown).orElse(List.of());
-    DocumentPage page = DocumentPage.of(documents, shown, missing, form.value("version"));
+    DocumentPage page =
+        DocumentPage.of(
+            documents,
+            shown,
+            missing,
+            documentService.namesFound(documents, shown).orElse(List.of()),
+            form.value("version"));
     return new FormPage("documents/document.vm", CaseHeader.subpage(view, page.name()), page);
   }
 

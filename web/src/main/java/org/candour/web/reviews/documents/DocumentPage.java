@@ -30,6 +30,7 @@ import org.candour.web.common.form.Question;
  * list of at most one element represents an optional part.
  *
  * @param versions newest first
+ * @param namesFound what the name check found in the latest draft
  * @param task the step at which it is handed in, if that is the user's to do now
  * @param noComments who replied that they have no comments
  */
@@ -41,6 +42,7 @@ public record DocumentPage(
     boolean draft,
     List<VersionLine> versions,
     List<String> missingSections,
+    List<String> namesFound,
     List<UploadForm> upload,
     List<Link> task,
     List<Circulation> circulations,
@@ -85,6 +87,7 @@ public record DocumentPage(
       DocumentsView all,
       DocumentView document,
       List<String> missingSections,
+      List<String> namesFound,
       String chosenVersion) {
     CaseView view = all.caseView();
     ReviewStatus review = view.assessment().review(document.review()).orElseThrow();
@@ -100,6 +103,7 @@ public record DocumentPage(
             .map(version -> VersionLine.of(view, version))
             .toList(),
         missingSections,
+        namesFound,
         document.mayManage()
             ? List.of(UploadForm.of(view, review, document.document(), List.of(), url, List.of()))
             : List.of(),

@@ -36,6 +36,7 @@ class ReviewFormTemplatesTest {
             "Report",
             "/action", true, List.of(), List.of(), List.of(),
             List.of(),
+            List.of(),
             List.of(new DocumentPage.Circulation("Sent", "", "")),
             List.of(),
             List.of(),
