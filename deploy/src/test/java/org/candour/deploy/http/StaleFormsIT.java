@@ -27,7 +27,7 @@ class StaleFormsIT extends AbstractHttpTestCase {
     String meeting = page(book(unit, MK + "/bodies/lcrp", 0));
 
     assertKept(meeting, "where-owen-pritchard", "room");
-    assertKept(meeting, "link", "https://meet.example.org/changed");
+    assertKept(meeting + "/move", "link", "https://meet.example.org/changed");
     assertKept(refer(unit, "Invented.") + "/facts", "fact-subject-name", "Sam Reed");
   }
 
