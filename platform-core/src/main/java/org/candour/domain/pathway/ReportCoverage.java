@@ -75,7 +75,8 @@ public record ReportCoverage(Map<String, ReviewType> types) {
     return !type.isMatter()
         && !type.isAssurance()
         && !type.isLedElsewhere()
-        && !type.isDeathNotice();
+        && !type.isDeathNotice()
+        && !type.isEscalation();
   }
 
   /** Where a policy reviews both children and adults, a type that says neither could be either. */

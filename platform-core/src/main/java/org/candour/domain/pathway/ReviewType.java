@@ -123,6 +123,11 @@ public record ReviewType(
     return concept.equals(LED_ELSEWHERE);
   }
 
+  /** Whether it settles a difference between partners, and so reviews nobody's care. */
+  public boolean isEscalation() {
+    return concept.equals("escalation");
+  }
+
   public boolean isDeathNotice() {
     return concept.equals("notice of a death");
   }

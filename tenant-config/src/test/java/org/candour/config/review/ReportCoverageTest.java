@@ -105,8 +105,8 @@ class ReportCoverageTest {
   }
 
   @Test
-  void theChildrensReportCountsNoAdultsOrDeathNotices() {
-    for (String concept : List.of("adult review", "notice of a death")) {
+  void theChildrensReportCountsNoAdultsDeathNoticesOrEscalations() {
+    for (String concept : List.of("adult review", "notice of a death", "escalation")) {
       assertThat(counted(withOwn("children", concept, ""), CHILDRENS_REPORT))
           .containsOnly("rapid-review");
     }
