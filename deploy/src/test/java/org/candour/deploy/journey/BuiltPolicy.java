@@ -52,7 +52,6 @@ final class BuiltPolicy {
         List.of(
             "new-option.1.name: Defer",
             "new-option.1.next: back",
-            "new-option.1.back: " + returns,
             "new-option.2.name: Check practice instead",
             "new-option.2.next: start",
             "new-option.2.start: " + other));

@@ -92,6 +92,13 @@ public final class StepGraph {
     return new Branch(review, earlier.id(), outcome, new HashMap<>()).includes(step.id());
   }
 
+  /** Returns whether an outcome leads to the task of opening another review. */
+  public static boolean startsAnother(ReviewType review, Step step, String outcome) {
+    return review.steps().stream()
+        .filter(later -> later.opens().isPresent() && review.precedes(step.id(), later.id()))
+        .anyMatch(later -> follows(review, later, step, outcome));
+  }
+
   /** The steps that still apply once one step has a given outcome, as the engine decides it. */
   private record Branch(
       ReviewType review, String decided, String outcome, Map<String, Boolean> known) {

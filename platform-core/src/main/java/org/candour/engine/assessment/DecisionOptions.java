@@ -11,17 +11,26 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.pathway.WeightedCriterion.Strength;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 
 /** Lists a decision's options, each with the reason, if any, why the case's facts rule it out. */
-public record DecisionOptions(Facts facts, List<WeightedCriterion> tests) {
+public record DecisionOptions(Facts facts, Optional<ReviewType> type) {
+  private static final String NO_FURTHER_ACTION = "no-further-action";
+
   /** Considers only each option's own condition. */
   public DecisionOptions(Facts facts) {
-    this(facts, List.of());
+    this(facts, Optional.empty());
+  }
+
+  /** Also considers the criteria of the decision's type of review. */
+  public DecisionOptions(Facts facts, ReviewType type) {
+    this(facts, Optional.of(type));
   }
 
   public List<Offer.Choice> of(Step.Decision decision) {
@@ -87,7 +96,7 @@ public record DecisionOptions(Facts facts, List<WeightedCriterion> tests) {
             : Optional.<Reason>empty())
         .or(
             () ->
-                opposing(option)
+                opposing(decision, option)
                     .map(
                         test ->
                             Reason.of(
@@ -103,10 +112,15 @@ public record DecisionOptions(Facts facts, List<WeightedCriterion> tests) {
   }
 
   /** National criteria say when a review is required. They never count against holding one. */
-  private Optional<WeightedCriterion> opposing(DecisionOption option) {
-    Optional<WeightedCriterion> mandatory = answered(Strength.MANDATORY, Answer.YES).findFirst();
-    if (mandatory.isPresent() || !option.holdsReview()) {
-      return mandatory.filter(test -> option.concepts().contains("no-further-action"));
+  private Optional<WeightedCriterion> opposing(Step.Decision decision, DecisionOption option) {
+    List<WeightedCriterion> mandatory = answered(Strength.MANDATORY, Answer.YES).toList();
+    if (!mandatory.isEmpty() || !option.holdsReview()) {
+      return mandatory.stream()
+          .filter(
+              test ->
+                  option.concepts().contains(NO_FURTHER_ACTION)
+                      || (!test.rule().national() && declinesReview(decision, option)))
+          .findFirst();
     }
     return Stream.concat(
             answered(Strength.MUST_MEET, Answer.NO), answered(Strength.EXCLUDES, Answer.YES))
@@ -115,8 +129,21 @@ public record DecisionOptions(Facts facts, List<WeightedCriterion> tests) {
         .findFirst();
   }
 
+  /** Whether it settles the question of a review, and neither holds one nor starts another. */
+  private boolean declinesReview(Step.Decision decision, DecisionOption option) {
+    boolean decidesOnReview =
+        decision.options().stream()
+            .anyMatch(other -> other.holdsReview() || other.concepts().contains(NO_FURTHER_ACTION));
+    return decidesOnReview
+        && !option.concepts().isEmpty()
+        && !option.goesBack()
+        && !option.holdsReview()
+        && type.filter(review -> StepGraph.startsAnother(review, decision, option.id())).isEmpty();
+  }
+
   private Stream<WeightedCriterion> answered(Strength strength, Answer answer) {
-    return tests.stream()
+    return type.stream()
+        .flatMap(review -> review.tests().stream())
         .filter(
             test ->
                 test.strength() == strength && test.criterion().evaluate(facts).answer() == answer);

@@ -262,8 +262,7 @@ final class DecisionValidator {
       String flag = "“" + choice.get().label() + "” goes against the policy in this case.";
       Assessment assessment = context.assessment();
       DecisionOptions options =
-          new DecisionOptions(
-              assessment.facts(), assessment.review(review).orElseThrow().type().tests());
+          new DecisionOptions(assessment.facts(), assessment.review(review).orElseThrow().type());
       options
           .refusal(step, choice.get())
           .ifPresentOrElse(

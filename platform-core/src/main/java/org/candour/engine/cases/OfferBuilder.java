@@ -161,11 +161,7 @@ record OfferBuilder(
       offers.add(meeting(status, decision.name()));
     }
     offers.add(
-        offer(
-            Act.DECIDE,
-            status,
-            label,
-            new DecisionOptions(facts, type.tests()).beforeAnswers(decision)));
+        offer(Act.DECIDE, status, label, new DecisionOptions(facts, type).beforeAnswers(decision)));
     if (decision.escalationPath().isPresent()) {
       offers.add(
           offer(
@@ -280,7 +276,7 @@ record OfferBuilder(
                     .map(owner -> ": with " + owner.name())
                     .orElse(": decision maker not yet known"),
             recipient.isPresent() ? List.of() : List.of(levelOwnerUnknown(status, decision)),
-            new DecisionOptions(facts, type.tests()).beforeAnswers(decision),
+            new DecisionOptions(facts, type).beforeAnswers(decision),
             applicableQuestions(decision)));
   }
 

@@ -218,6 +218,12 @@ public final class ReferralValidator {
       List<PathwayQuestion> others = new ArrayList<>();
       for (PathwayQuestion question : step.questions()) {
         String id = question.field().id();
+        if (step.goesBack(option)
+            && context.framework().facts().containsKey(id)
+            && !answers.containsKey(id)
+            && question.onlyFor().isEmpty()) {
+          continue; // A decision is often deferred because the criteria cannot be answered yet.
+        }
         boolean omittedCriterion =
             question.newlyRequired()
                 && context.framework().facts().containsKey(id)

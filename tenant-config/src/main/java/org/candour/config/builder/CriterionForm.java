@@ -3,6 +3,7 @@ package org.candour.config.builder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
@@ -12,19 +13,32 @@ import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.SectionNames;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.progress.ReviewOutcome;
 
 /**
- * Adds a criterion to a review type, with the yes or no questions that the referral asks for it.
+ * Adds a criterion to a review type, with the yes or no questions that the referral and the
+ * decision ask for it.
  */
 final class CriterionForm extends BuilderForm {
   private static final List<PolicyFormOption> STRENGTHS =
       PolicyFormOption.listOf(
-          "must meet", "It must be met",
-          "mandatory", "If it is met, there must be a review",
-          "must weigh", "It must be taken into account",
-          "have regard", "It should be considered",
-          "excludes", "If it is met, this type of review is ruled out");
+          "must meet",
+          "It must be met",
+          LocalCriteria.MANDATORY,
+          "If it is met, there must be a review",
+          "must weigh",
+          "It must be taken into account",
+          "have regard",
+          "It should be considered",
+          "excludes",
+          "If it is met, this type of review is ruled out");
+
+  private static final String REQUIRED = "required";
 
   private final PolicyPath reviewPath;
 
@@ -42,6 +56,9 @@ final class CriterionForm extends BuilderForm {
   void fill(FormValues values) {
     values.put("strength", "must meet");
     values.put("how", "all of");
+    if (reviewOutcomes().size() > 1) {
+      values.putAll(REQUIRED, reviewOutcomes().stream().map(PolicyFormOption::value).toList());
+    }
   }
 
   @Override
@@ -50,10 +67,8 @@ final class CriterionForm extends BuilderForm {
         options(reviewPath, "facts").stream()
             .filter(fact -> root.get("facts").get(fact.value()).text("takes").equals("yes or no"))
             .toList();
-    return List.of(
-        InputGroup.of(
-            "about",
-            "Add a criterion",
+    List<FormField> inputs =
+        new ArrayList<>(
             List.of(
                 FormField.text("name", "Name of the criterion"),
                 FormField.of(Widget.LINES, "conditions", "Its conditions, one on each line")
@@ -67,9 +82,71 @@ final class CriterionForm extends BuilderForm {
                     "How many of the conditions are needed?",
                     PolicyFormOption.listOf("all of", "All of them", "any of", "Any one of them")),
                 FormField.select("strength", "How does it affect the decision?", STRENGTHS)
-                    .withHint("A decision that goes against it is allowed, but flagged."),
-                SourceInputs.wordingInput())),
-        new SourceInputs(policy).group(""));
+                    .withHint("A decision that goes against it is allowed, but flagged.")));
+    if (reviewOutcomes().size() > 1) {
+      inputs.add(
+          FormField.of(
+              Widget.BOXES,
+              REQUIRED,
+              "If there must be a review, which outcomes count as one?",
+              reviewOutcomes()));
+    }
+    inputs.add(SourceInputs.wordingInput());
+    return List.of(
+        InputGroup.of("about", "Add a criterion", inputs), new SourceInputs(policy).group(""));
+  }
+
+  private List<Step.Decision> decisions() {
+    return review().stream()
+        .flatMap(review -> ReviewOutcome.mainDecisions(review).stream())
+        .toList();
+  }
+
+  private Optional<ReviewType> review() {
+    return policy.framework().flatMap(framework -> framework.pathway(reviewPath.key()));
+  }
+
+  /** Returns the outcomes that hold a review or start another. */
+  private List<PolicyFormOption> reviewOutcomes() {
+    return decisions().stream()
+        .flatMap(
+            decision ->
+                decision.options().stream()
+                    .filter(option -> isReview(decision, option))
+                    .map(option -> new PolicyFormOption(key(decision, option), option.label(), "")))
+        .toList();
+  }
+
+  private boolean isReview(Step.Decision decision, DecisionOption option) {
+    return !option.goesBack()
+        && (option.holdsReview()
+            || StepGraph.startsAnother(review().orElseThrow(), decision, option.id()));
+  }
+
+  private static String key(Step.Decision decision, DecisionOption option) {
+    return decision.id() + "=" + option.id();
+  }
+
+  /** Has each deciding step ask the criterion, and flag the outcomes that it rules out. */
+  private void applyToDecisions(Entries entries, PolicyNode review, PolicyNode criterion) {
+    boolean mandatory = entries.is("strength", LocalCriteria.MANDATORY);
+    boolean chosen = reviewOutcomes().size() > 1;
+    if (mandatory && chosen && entries.all(REQUIRED).isEmpty()) {
+      entries.reject(REQUIRED, "Select at least one outcome that counts as the review");
+    }
+    LocalCriteria criteria = new LocalCriteria(review);
+    for (Step.Decision decision : decisions()) {
+      PolicyNode step = review.open("steps").open(decision.id());
+      LocalCriteria.ask(step, criterion);
+      for (DecisionOption option : decision.options()) {
+        boolean required =
+            isReview(decision, option)
+                && (!chosen || entries.all(REQUIRED).contains(key(decision, option)));
+        if (mandatory && !required && !option.goesBack() && !option.concepts().isEmpty()) {
+          criteria.ruleOut(step.open("options").open(option.id()), criterion);
+        }
+      }
+    }
   }
 
   @Override
@@ -114,6 +191,7 @@ final class CriterionForm extends BuilderForm {
     referral.set(
         "facts",
         Stream.concat(referral.texts("facts").stream(), facts.stream()).distinct().toList());
+    applyToDecisions(entries, document.open(reviewPath), criterion);
     PolicyPath tests = reviewPath.child("tests");
     return tests.child(document.add(tests, name, criterion));
   }

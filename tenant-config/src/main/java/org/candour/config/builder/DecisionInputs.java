@@ -146,6 +146,11 @@ final class DecisionInputs extends TypeInputs {
       PolicyNode options = changed.open("options");
       options.open(GO_AHEAD).set("name", "Hold a review").set("counts as", "learning-review");
       options.open("stop").set("name", "No review").set("counts as", OptionRestriction.NO_REVIEW);
+      document
+          .open(path.parent().parent())
+          .get("tests")
+          .children()
+          .forEach(criterion -> LocalCriteria.ask(changed, criterion));
     } else if (isNew()) {
       changed.open("options").set(GO_AHEAD, "Go ahead").set("stop", "Do not go ahead");
     }

@@ -98,11 +98,22 @@ public final class OutcomesForm extends BuilderForm {
   }
 
   private boolean canBeCounted() {
-    return mustBeCounted()
-        || (place.typeOf(decision()) == StepType.DECISION
-            && place.review().filter(review -> !review.isMatter()).stream()
-                .flatMap(review -> ReviewOutcome.mainDecisions(review).stream())
-                .anyMatch(main -> main.id().equals(decision())));
+    return mustBeCounted() || isMainDecision();
+  }
+
+  private boolean isMainDecision() {
+    return place.typeOf(decision()) == StepType.DECISION
+        && place.review().filter(review -> !review.isMatter()).stream()
+            .flatMap(review -> ReviewOutcome.mainDecisions(review).stream())
+            .anyMatch(main -> main.id().equals(decision()));
+  }
+
+  /** A deferral reopens only the decision. One that already reopens more can still be changed. */
+  private boolean asksWhatToRepeat(RowKey row) {
+    return !isMainDecision()
+        || (!row.isNew()
+            && current.get(row.id()).texts(REOPENS).stream()
+                .anyMatch(step -> !step.equals(decision())));
   }
 
   @Override
@@ -112,6 +123,9 @@ public final class OutcomesForm extends BuilderForm {
       Next next = saved.next(option.key());
       values.put(row.field("name"), SectionNames.nameOf(current, option.key()));
       values.put(row.field(NEXT), next.field());
+      if (next == Next.BACK && !asksWhatToRepeat(row)) {
+        continue;
+      }
       List<String> answers = option.texts(next == Next.BACK ? REOPENS : COUNTS_AS);
       String answer =
           String.join("", answers) + option.findText(LEADS_TO).map(SEPARATOR::concat).orElse("");
@@ -175,8 +189,11 @@ public final class OutcomesForm extends BuilderForm {
       if (!reviews.isEmpty()) {
         inputs.add(FormField.select(row.field(Next.START.field()), "Which type?", reviews));
       }
-      inputs.add(
-          FormField.select(row.field(Next.BACK.field()), "What is done again first?", repeatable));
+      if (asksWhatToRepeat(row)) {
+        inputs.add(
+            FormField.select(
+                row.field(Next.BACK.field()), "What is done again first?", repeatable));
+      }
       if (!row.isNew()) {
         inputs.add(FormField.check(row.field("remove"), "Remove"));
       }
@@ -270,7 +287,11 @@ public final class OutcomesForm extends BuilderForm {
     switch (next) {
       case BACK ->
           option.set(
-              REOPENS, List.of(entries.required(field, "Select what is done again after " + name)));
+              REOPENS,
+              List.of(
+                  asksWhatToRepeat(row)
+                      ? entries.required(field, "Select what is done again after " + name)
+                      : decision()));
       case START -> {
         entries.required(field, "Select the type of review that " + name + " starts");
         if (mustBeCounted()) {
@@ -292,6 +313,9 @@ public final class OutcomesForm extends BuilderForm {
       outcomes.open(entries, document, option.key(), answer);
     }
     OptionRestriction.inherit(current, option);
+    if (next != Next.END && entries.changed(row.field(NEXT))) {
+      new LocalCriteria(document.open(path.parent().parent())).allow(option);
+    }
   }
 
   @Override

@@ -178,7 +178,7 @@ class StepTypesTest {
     assertThat(author.value(after)).contains("go-ahead, stop");
     assertThat(review().steps()).hasSize(2);
 
-    author.save(OUTCOMES, "option.stop.next: back", "option.stop.back: " + DECISION);
+    author.save(OUTCOMES, "option.stop.next: back");
     assertThat(author.value(OUTCOMES + ".stop"))
         .isEqualTo("{name=No review, reopens=[" + DECISION + "]}");
     assertThat(author.value(after)).doesNotContain("stop");

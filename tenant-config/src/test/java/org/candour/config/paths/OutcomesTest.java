@@ -16,6 +16,7 @@ import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ReviewSummary;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -234,9 +235,10 @@ class OutcomesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"mandatory, true, none", "must meet, false, start", "excludes, true, start"})
+  @CsvSource({"mandatory, true, none theme", "must meet, false, start", "excludes, true, start"})
   void an_outcome_that_goes_against_a_criterion_is_flagged(
-      String strength, boolean died, String option) {
+      String strength, boolean died, String flagged) {
+    String[] options = flagged.split(" ", -1);
     String test =
         "    tests: { death: { name: A death, rule: NS-G-01, strength: %s, fact: died } }\n"
             .formatted(strength);
@@ -254,12 +256,40 @@ class OutcomesTest {
         .flatMap(Offer::options)
         .filteredOn(choice -> choice.note().isPresent())
         .extracting(Offer.Choice::id)
-        .containsExactly(option);
-    c.does(c.decides("decide", option, Map.of()));
+        .containsExactly(options);
+    c.does(c.decides("decide", options[options.length - 1], Map.of()));
     assertThat(c.journal().get(c.journal().size() - 1).verdict().marks())
         .singleElement()
         .asString()
         .contains("goes against the policy");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "theme, true, true",
+    "theme, false, false",
+    "start, true, false",
+    "defer, true, false",
+    "defer, , false"
+  })
+  void the_answers_given_with_a_decision_say_whether_it_is_flagged(
+      String option, @Nullable Boolean died, boolean flagged) {
+    String test =
+        "    tests: { death: { name: A death, rule: NS-G-01, strength: mandatory, fact: died } }\n";
+    String asks = "decision: What next\n        asks: { died: { rule: NS-G-01 } }";
+    CaseDriver c =
+        gathered(
+            "facts: { died: { name: Died, takes: yes or no } }\n"
+                + SOUND
+                    .replace("name: Appraisal\n", "name: Appraisal\n" + test)
+                    .replace("decision: What next", asks));
+    c.does(new ReviewEvent.FactsRecorded(Map.of("died", new Value.YesNo(!flagged))));
+
+    c.does(
+        c.decides(
+            "decide", option, died == null ? Map.of() : Map.of("died", new Value.YesNo(died))));
+
+    assertThat(c.journal().get(c.journal().size() - 1).verdict().marks()).hasSize(flagged ? 1 : 0);
   }
 
   @Test
