@@ -1,6 +1,5 @@
 package org.candour.web;
 
-import org.candour.engine.meetings.AgendaOrder;
 import static org.candour.web.PageEvents.stepDone;
 
 import java.nio.charset.StandardCharsets;
@@ -52,6 +51,7 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.BusinessEvent.ItemRaised;
+import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
@@ -71,6 +71,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.AccessEngine;
@@ -84,6 +85,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
+import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessSitting;
@@ -108,6 +110,7 @@ public final class CasePageFixture {
   public final Framework framework;
   public final ReviewType type;
   private final List<Appointment> appointments = new ArrayList<>();
+  private final List<Framework> laterVersions = new ArrayList<>();
   private final List<JournalEntry> journal = new ArrayList<>();
   private final Map<String, List<JournalEntry>> bodies = new HashMap<>();
 
@@ -347,6 +350,12 @@ public final class CasePageFixture {
     return withAt(NOW, events);
   }
 
+  /** Moves the review to a second version of the policy. */
+  public CasePageFixture movedTo(Framework next) {
+    laterVersions.add(next.withVersion(framework.version() + 1, LondonTime.dayOf(NOW)));
+    return with(new CaseMigrationEvent.CaseMigrated(framework.version() + 1, Set.of("review-1")));
+  }
+
   /** Opens a second review in place of the first. */
   public CasePageFixture replacedBy(String next) {
     return reported(
@@ -444,7 +453,7 @@ public final class CasePageFixture {
     return new CaseFile(
         JournalSubject.ofCase("case"),
         journal,
-        new FrameworkHistory(List.of(framework)),
+        new FrameworkHistory(Stream.concat(Stream.of(framework), laterVersions.stream()).toList()),
         CALENDAR,
         new Appointments(appointments));
   }
@@ -580,7 +589,7 @@ public final class CasePageFixture {
         "T-2026-0001",
         "Child <F>",
         framework,
-        new FrameworkHistory(List.of(framework)),
+        new FrameworkHistory(Stream.concat(Stream.of(framework), laterVersions.stream()).toList()),
         assessment,
         history,
         List.of(),
@@ -714,7 +723,7 @@ public final class CasePageFixture {
     return new BodyFile(
         body,
         bodies.getOrDefault(body, List.of()),
-        new FrameworkHistory(List.of(framework)),
+        new FrameworkHistory(Stream.concat(Stream.of(framework), laterVersions.stream()).toList()),
         CALENDAR,
         new Appointments(appointments),
         Map.of(
@@ -767,7 +776,8 @@ public final class CasePageFixture {
         caller(),
         status,
         BusinessSitting.rules(bodyFile, status),
-        items, AgendaOrder.of(BusinessAgenda.of(bodyFile), status),
+        items,
+        AgendaOrder.of(BusinessAgenda.of(bodyFile), status),
         0,
         List.of(),
         Optional.empty(),

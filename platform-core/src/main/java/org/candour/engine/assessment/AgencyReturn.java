@@ -76,6 +76,14 @@ public record AgencyReturn(ReviewStatus review, StepStatus step, String agency) 
         .findFirst();
   }
 
+  /** Returns the name of the response that was chosen for a duty. */
+  public static String responseLabel(Step.Obligation step, Optional<String> answer) {
+    return answer
+        .flatMap(id -> step.answers().stream().filter(option -> option.id().equals(id)).findFirst())
+        .map(Option::label)
+        .orElse("Done");
+  }
+
   public Step.Obligation duty() {
     return (Step.Obligation) step.step();
   }

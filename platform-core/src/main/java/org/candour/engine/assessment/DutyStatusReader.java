@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.body.Register;
 import org.candour.domain.criteria.Facts;
-import org.candour.domain.form.Option;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.MeetingTask;
@@ -35,7 +34,8 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
                       && step.items().people().isPresent()
                       && done.entry().verdict().has(EntryFlag.Kind.OVERRIDDEN);
               StepStatus met =
-                  StepStatus.met(step, done, answer.orElse("done"), label(step, answer));
+                  StepStatus.met(
+                      step, done, answer.orElse("done"), AgencyReturn.responseLabel(step, answer));
               return closed ? met.fallingShort("Closed with a reason") : met;
             })
         .or(() -> byReferral(step))
@@ -114,7 +114,10 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
     Map<String, String> answers = new HashMap<>();
     for (KnownEntry known : review.of(step.id())) {
       if (known.event() instanceof StepDone stepDone) {
-        stepDone.agency().ifPresent(agency -> answers.put(agency, label(step, stepDone.answer())));
+        stepDone
+            .agency()
+            .ifPresent(
+                agency -> answers.put(agency, AgencyReturn.responseLabel(step, stepDone.answer())));
       }
     }
     return answers;
@@ -131,12 +134,5 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
     return Stream.concat(answers, review.closedReturns(step.id()).values().stream())
         .max(Comparator.comparing(k -> k.happened().start()))
         .orElseThrow();
-  }
-
-  private static String label(Step.Obligation step, Optional<String> answer) {
-    return answer
-        .flatMap(a -> step.answers().stream().filter(o -> o.id().equals(a)).findFirst())
-        .map(Option::label)
-        .orElse("Done");
   }
 }

@@ -86,6 +86,7 @@ record RecurringDeadlines(
             due.anchorSequence(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             due.blackoutDays(),
             List.of()),
         Optional.of(on.tooLateFrom()),

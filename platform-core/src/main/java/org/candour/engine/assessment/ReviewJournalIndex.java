@@ -394,6 +394,18 @@ public final class ReviewJournalIndex {
         .map(Map.Entry::getValue);
   }
 
+  /** Returns whether someone set a new date for the work after an entry. */
+  boolean isGivenDateAfter(StepDeadline due, long sequence) {
+    boolean extended =
+        Optional.ofNullable(extensions.get(key(due.step(), due.rule().id().value())))
+            .filter(dates -> dates.lastKey() > sequence)
+            .isPresent();
+    return extended
+        || due.agency().stream()
+            .flatMap(agency -> individualDeadlines(due.step(), agency).stream())
+            .anyMatch(given -> given.getKey().sequence() > sequence);
+  }
+
   /** Returns an agency's individual deadline for a step, if any. */
   Optional<LocalDate> individualDeadline(String step, String agency) {
     return Optional.ofNullable(individualDeadlines.get(key(step, agency)))

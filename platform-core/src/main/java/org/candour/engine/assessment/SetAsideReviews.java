@@ -38,6 +38,13 @@ public record SetAsideReviews(Map<String, KnownEntry> entries) {
     return Optional.ofNullable(entries.get(review)).flatMap(entry -> event(entry).instead());
   }
 
+  /** Returns the entries that replaced other reviews with this one, by the review that ended. */
+  public Map<String, KnownEntry> replacedBy(String review) {
+    Map<String, KnownEntry> replaced = new HashMap<>(entries);
+    replaced.keySet().removeIf(other -> !successor(other).equals(Optional.of(review)));
+    return replaced;
+  }
+
   /** Returns the review that now does a review's work, which is usually itself. */
   public String carriedOnBy(String review) {
     return successor(review).map(this::carriedOnBy).orElse(review);

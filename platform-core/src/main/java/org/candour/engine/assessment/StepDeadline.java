@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.AtInstant;
@@ -55,6 +56,7 @@ public record StepDeadline(
    *     it identifies the occurrence
    * @param extendedFrom the due date before any extension
    * @param missed the first date that an agency missed before it was given more time
+   * @param first the date that it had before a send-back or a move to another version changed it
    * @param blackoutDays the blackout days
    * @param clocks the running clocks of a limit that is the earliest of several; otherwise empty
    */
@@ -65,6 +67,7 @@ public record StepDeadline(
       long anchorSequence,
       Optional<LocalDate> extendedFrom,
       Optional<LocalDate> missed,
+      Optional<LocalDate> first,
       Optional<BlackoutDays> blackoutDays,
       List<Clock> clocks) {
     public Basis {
@@ -81,6 +84,7 @@ public record StepDeadline(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           List.of());
     }
 
@@ -92,8 +96,22 @@ public record StepDeadline(
           anchorSequence,
           extendedFrom,
           missed,
+          first,
           blackoutDays,
           List.of());
+    }
+
+    private Basis withHistory(Optional<LocalDate> firstMissed, Optional<LocalDate> firstDue) {
+      return new Basis(
+          calculation,
+          opens,
+          openingWaived,
+          anchorSequence,
+          extendedFrom,
+          firstMissed,
+          firstDue,
+          blackoutDays,
+          clocks);
     }
   }
 
@@ -173,6 +191,7 @@ public record StepDeadline(
             anchorSequence(),
             extendedFrom(),
             basis.missed(),
+            basis.first(),
             blackoutDays(),
             clocks());
     return new StepDeadline(requirement, party, waived, dueBefore, message, state, met)
@@ -286,6 +305,35 @@ public record StepDeadline(
             own ->
                 extendedFrom().isEmpty()
                     && dueBefore.filter(own.tooLateFrom()::isAfter).isPresent());
+  }
+
+  /** Returns the date that the work was first given, or its present one if that is earlier. */
+  public Optional<LocalDate> firstDay() {
+    return Stream.of(basis.first(), basis.missed(), extendedFrom(), day())
+        .flatMap(Optional::stream)
+        .min(Comparator.naturalOrder());
+  }
+
+  /**
+   * Returns a copy that remembers the first date of the deadline that it replaces, and any miss.
+   */
+  StepDeadline succeeding(StepDeadline was) {
+    Optional<LocalDate> first =
+        was.firstDay().filter(day -> firstDay().map(day::isBefore).orElse(true)).or(basis::first);
+    boolean givenTimeLate =
+        was.state == State.OVERDUE && agency().isPresent() && SOONEST.compare(this, was) > 0;
+    Optional<LocalDate> missed =
+        was.basis.missed().or(() -> givenTimeLate ? was.day() : basis.missed());
+    return new StepDeadline(
+        requirement, party, basis.withHistory(missed, first), dueBefore, message, state, met);
+  }
+
+  /** Returns a deadline that keeps its date, although the work was counted afresh as another. */
+  StepDeadline continuedAs(StepDeadline next, Instant now) {
+    boolean inTime = target() || dueBefore.filter(now::isBefore).isPresent();
+    State continued = next.met.map(this::verdict).orElse(inTime ? State.OPEN : State.OVERDUE);
+    return new StepDeadline(
+        requirement, next.party, basis, dueBefore, message, continued, next.met);
   }
 
   /** Returns a deadline that had passed, as far as the one that succeeds it has been dealt with. */

@@ -348,6 +348,7 @@ record StepDeadlineBuilder(
             calculated.anchorSequence(),
             extended.flatMap(day -> calculated.closes().map(DeadlineCalculation::day)),
             missed,
+            Optional.empty(),
             calculated.barred(),
             count.clock().runningClocks(limit.shape())),
         before,

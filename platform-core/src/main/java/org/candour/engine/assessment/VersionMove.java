@@ -15,7 +15,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Keeps a move to another version of the policy from changing the past. A deadline that had been
- * met or missed stays as it was, and no other falls before the day of the move.
+ * met or missed stays as it was, and no other falls before the day of the move. Work that is
+ * postponed keeps its first due date.
  *
  * @param before the review just before the move, with later corrections
  * @param move the entry that moved it
@@ -104,7 +105,7 @@ public record VersionMove(ReviewStatus before, KnownEntry move, Instant about) {
 
   private StepDeadline carried(Step step, StepDeadline was, StepDeadline is) {
     if (was.dueBefore().equals(is.dueBefore())) {
-      return is;
+      return is.succeeding(was);
     }
     if (was.met().isPresent() && was.met().equals(is.met())) {
       return was;
@@ -116,7 +117,11 @@ public record VersionMove(ReviewStatus before, KnownEntry move, Instant about) {
             && is.basis().missed().isEmpty()
             && is.anchorSequence() < move.sequence()
             && (step.recurrence().isEmpty() || is.dueBefore().filter(moved()::isBefore).isEmpty());
-    return sameTurn && hadPassed(was) ? was.inPlaceOf(is) : notBeforeMove(is);
+    if (sameTurn && hadPassed(was)) {
+      return was.inPlaceOf(is);
+    }
+    boolean sameWork = was.isOpen() && step.recurrence().isEmpty();
+    return sameWork ? notBeforeMove(is).succeeding(was) : notBeforeMove(is);
   }
 
   /** A limit that the new version lacks stays if it had been met or missed. */

@@ -30,8 +30,8 @@ public final class PreMigrationView {
   }
 
   /**
-   * Returns the case without a migration, or anything done in a review after it. Later corrections
-   * and case details still apply.
+   * Returns the case without an entry, such as a migration, or anything done in a review after it.
+   * Later corrections and case details still apply.
    */
   public static CaseFile before(CaseFile caseFile, long migration) {
     return caseFile.withJournal(
@@ -39,7 +39,8 @@ public final class PreMigrationView {
             .map(
                 entry ->
                     entry.sequence() >= migration
-                            && (entry.event() instanceof CaseMigrated
+                            && (entry.sequence() == migration
+                                || entry.event() instanceof CaseMigrated
                                 || ReviewJournalIndex.reviewOf(entry.event()).isPresent())
                         ? ineffective(entry)
                         : entry)

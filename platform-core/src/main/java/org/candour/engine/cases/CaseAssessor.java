@@ -1,13 +1,18 @@
 package org.candour.engine.cases;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PolicyGap;
@@ -28,10 +33,12 @@ import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.OutsideSendBack;
 import org.candour.engine.assessment.OwnerVacancyCheck;
+import org.candour.engine.assessment.Reopening;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.SetAsideReviews;
 import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.VersionMove;
@@ -192,17 +199,19 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
       ReviewType type,
       Optional<ReviewEnding> ended) {
     ReviewJournalIndex review = whole.reopened(type);
+    Map<Long, Optional<ReviewStatus>> earlier = new HashMap<>();
+    Function<KnownEntry, Optional<ReviewStatus>> before =
+        entry -> earlier.computeIfAbsent(entry.sequence(), sequence -> before(whole.id(), entry));
+
     Optional<VersionMove> move =
         whole
             .moved()
-            .flatMap(
-                entry -> before(whole.id(), entry).map(was -> new VersionMove(was, entry, about)));
+            .flatMap(entry -> before.apply(entry).map(was -> new VersionMove(was, entry, about)));
     Optional<OutsideSendBack> sentBack =
         OutsideSendBack.latest(type, whole)
             .flatMap(
                 entry ->
-                    before(whole.id(), entry)
-                        .map(was -> new OutsideSendBack(was, entry.sequence())));
+                    before.apply(entry).map(was -> new OutsideSendBack(was, entry.sequence())));
     StepReader steps =
         new DeemedAnswerResolver(type, about, move.map(made -> made.deemed(type)).orElse(Map.of()))
             .read(
@@ -212,7 +221,18 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                         framework, type, entries, index, caseFile.calendar(), at, silent, ended));
     List<StepStatus> underVersion =
         EarliestDates.apply(type, ClosureCap.apply(type, steps.all(), about));
-    List<StepStatus> moved = move.map(made -> made.apply(underVersion)).orElse(underVersion);
+    List<Reopening> reopenings = new ArrayList<>();
+    Reopening.latest(type, whole)
+        .flatMap(entry -> before.apply(entry).map(was -> new Reopening(was, entry, review, about)))
+        .ifPresent(reopenings::add);
+    SetAsideReviews.in(index.journal())
+        .replacedBy(whole.id())
+        .forEach(
+            (replaced, entry) ->
+                before(replaced, entry)
+                    .map(was -> Reopening.restated(was, type, underVersion))
+                    .ifPresent(was -> reopenings.add(new Reopening(was, entry, review, about))));
+    List<StepStatus> moved = carriedThrough(underVersion, reopenings, move);
     List<StepStatus> all = sentBack.map(back -> back.apply(moved)).orElse(moved);
     Optional<PolicyGap> gap = ended.isPresent() ? Optional.empty() : steps.gapReached();
     Optional<ReviewEnding> closed = steps.closed().filter(ending -> gap.isEmpty());
@@ -245,6 +265,19 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     return status
         .owedBy(responsible(framework, index, status))
         .lackingReportAt(MissingReport.steps(status, index.journal()));
+  }
+
+  /** Carries deadlines through reopenings and the latest move, in the order that they happened. */
+  private static List<StepStatus> carriedThrough(
+      List<StepStatus> steps, List<Reopening> reopenings, Optional<VersionMove> move) {
+    Map<Long, UnaryOperator<List<StepStatus>>> changes = new TreeMap<>();
+    reopenings.forEach(back -> changes.put(back.entry().sequence(), back::apply));
+    move.ifPresent(made -> changes.put(made.move().sequence(), made::apply));
+    List<StepStatus> carried = steps;
+    for (UnaryOperator<List<StepStatus>> change : changes.values()) {
+      carried = change.apply(carried);
+    }
+    return carried;
   }
 
   /** Reads one review, or the case's own duties, as it stood before an entry. */

@@ -155,7 +155,7 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
     LocalDate first = firstDate(due);
     return new Timing(
         due.target() ? Kind.TARGET : Kind.DEADLINE,
-        due.basis().missed().filter(first::isAfter).orElse(first),
+        due.firstDay().filter(first::isAfter).orElse(first),
         due.basis().missed(),
         due.dueBefore().orElseThrow());
   }

@@ -1,6 +1,7 @@
 package org.candour.config.example;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
@@ -99,6 +101,14 @@ public final class PlayedReview {
 
   public StepStatus status(String step) {
     return status().step(step).orElseThrow();
+  }
+
+  public CaseFile caseFile() {
+    return run.caseFile();
+  }
+
+  public Instant now() {
+    return run.now();
   }
 
   public PlayedReview copy() {

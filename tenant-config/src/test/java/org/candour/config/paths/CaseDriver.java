@@ -30,6 +30,7 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
@@ -71,6 +72,7 @@ public final class CaseDriver {
   private static final LocalDate LONG_AGO = LocalDate.of(2010, 1, 1);
 
   private final Framework framework;
+  private final List<Framework> versions = new ArrayList<>();
   private final List<Appointment> appointments = new ArrayList<>();
   private final List<JournalEntry> journal = new ArrayList<>();
   private final Map<String, List<JournalEntry>> bodies = new HashMap<>();
@@ -84,6 +86,7 @@ public final class CaseDriver {
 
   private CaseDriver(Framework framework) {
     this.framework = framework;
+    versions.add(framework);
   }
 
   static CaseDriver of(String partnership) {
@@ -181,7 +184,13 @@ public final class CaseDriver {
   }
 
   private FrameworkHistory history() {
-    return new FrameworkHistory(List.of(framework));
+    return new FrameworkHistory(versions);
+  }
+
+  /** Publishes another version of the policy, and moves the case to it. */
+  CaseDriver movesTo(Framework next) {
+    versions.add(next.withVersion(versions.size() + 1, LondonTime.dayOf(now)));
+    return does(new CaseMigrationEvent.CaseMigrated(versions.size(), Set.of(REVIEW)));
   }
 
   /** Submits the events to the engine and appends them if they are accepted. */

@@ -6,6 +6,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.ReviewStatus;
 
 /** A case with the files that its reader may see, from which its returns are read. */
 public record CaseReturns(CaseView view, List<FileView> files) {
@@ -21,6 +22,11 @@ public record CaseReturns(CaseView view, List<FileView> files) {
   /** Empty if the return has not been sent. */
   public Optional<ReceivedReturn> read(AgencyReturn of) {
     return ReceivedReturn.of(view, of, files);
+  }
+
+  /** Returns what agencies sent in a review for steps that have since been reopened or removed. */
+  public List<ReceivedReturn> earlier(ReviewStatus review) {
+    return new EarlierReturns(view, review).read(files);
   }
 
   /** Returns the latest version of each file attached to a return, sent or not. */

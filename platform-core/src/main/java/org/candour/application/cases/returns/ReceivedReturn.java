@@ -119,6 +119,29 @@ public record ReceivedReturn(
                         .toList()));
   }
 
+  /** Reads a return that its step no longer counts, with the files that it had when it was sent. */
+  static ReceivedReturn earlier(
+      CaseView view, AgencyReturn of, KnownEntry entry, List<FileView> files) {
+    Set<Long> attached =
+        of.entries(Journal.of(view.history()))
+            .filter(known -> known.event().answers().containsKey(AttachedFile.NAME))
+            .filter(
+                known ->
+                    !known
+                        .entry()
+                        .metadata()
+                        .recorded()
+                        .isAfter(entry.entry().metadata().recorded()))
+            .map(KnownEntry::sequence)
+            .collect(Collectors.toSet());
+    return new ReceivedReturn(
+        view,
+        of,
+        entry,
+        answers(view, of, entry),
+        files.stream().filter(file -> attached.contains(file.sequence())).toList());
+  }
+
   private static List<Answer> answers(CaseView view, AgencyReturn of, KnownEntry entry) {
     RestrictedContent restricted = RestrictedContent.in(view.history());
     boolean partlyHidden = view.redacted().contains(entry.sequence());

@@ -2,6 +2,7 @@ package org.candour.web.cases.returns;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
@@ -55,6 +56,20 @@ public record ReturnCard(
    * @param page the page of a long chronology
    */
   static ReturnCard of(ReceivedReturn received, String address, int page) {
+    return of(
+        received,
+        answer -> answer(answer, address, page, EVENTS_PER_PAGE),
+        links(received, CaseHeader.url(received.view())));
+  }
+
+  /** Builds the card of an earlier return, which has no page of its own and so is shown whole. */
+  static ReturnCard ofEarlier(ReceivedReturn received) {
+    return of(
+        received, answer -> answer(answer, "", 1, Math.max(1, answer.events().size())), List.of());
+  }
+
+  private static ReturnCard of(
+      ReceivedReturn received, Function<ReceivedReturn.Answer, Answer> shown, List<Link> links) {
     CaseView view = received.view();
     String base = CaseHeader.url(view);
     return new ReturnCard(
@@ -74,23 +89,24 @@ public record ReturnCard(
                             ? base + Urls.of("files", file.id())
                             : base + "/files"))
             .toList(),
-        received.answers().stream().map(answer -> answer(answer, address, page)).toList(),
-        received.isWithheld() ? List.of() : links(received, base));
+        received.answers().stream().map(shown).toList(),
+        received.isWithheld() ? List.of() : links);
   }
 
-  private static Answer answer(ReceivedReturn.Answer answer, String address, int requested) {
+  private static Answer answer(
+      ReceivedReturn.Answer answer, String address, int requested, int perPage) {
     Passage.Table table = answer.table();
     int size = table.rows().size();
-    int page = Math.max(1, Math.min(requested, (size + EVENTS_PER_PAGE - 1) / EVENTS_PER_PAGE));
+    int page = Math.max(1, Math.min(requested, (size + perPage - 1) / perPage));
     List<List<String>> rows =
-        table.rows().subList((page - 1) * EVENTS_PER_PAGE, Math.min(size, page * EVENTS_PER_PAGE));
+        table.rows().subList((page - 1) * perPage, Math.min(size, page * perPage));
     return new Answer(
         answer.field().label(),
         answer.restricted(),
         answer.text(),
         table.heads(),
         rows,
-        Pager.of(new ListRows.Page<>(rows, page, EVENTS_PER_PAGE, size), address + "?page="));
+        Pager.of(new ListRows.Page<>(rows, page, perPage, size), address + "?page="));
   }
 
   private static List<Link> links(ReceivedReturn received, String base) {

@@ -15,6 +15,7 @@ public record ReturnsPage(
     CaseHeader head,
     List<RequestConfirmation> confirmation,
     List<Group> groups,
+    List<Earlier> earlier,
     boolean mailMissing,
     String accessUrl) {
 
@@ -73,6 +74,9 @@ public record ReturnsPage(
       List<Link> conflicts,
       List<ReceivedLine> received,
       List<ReturnCard> open) {}
+
+  /** A return for a step that has since been reopened or removed. */
+  public record Earlier(String summary, ReturnCard card) {}
 
   /** A return in the list of those received. */
   public record ReceivedLine(String name, String href, String summary, boolean open) {}

@@ -85,8 +85,25 @@ public record ReturnsPageBuilder(
         CaseHeader.of(view, ReturnUrls.TAB),
         confirmation.stream().toList(),
         groups,
+        earlier(returns),
         view.caller().canChangeCases() && !mailServer,
         view.accessManagement().canManage() ? caseUrl() + "/access" : "");
+  }
+
+  private List<ReturnsPage.Earlier> earlier(CaseReturns returns) {
+    return view.assessment().reviews().stream()
+        .filter(review -> view.reads(review.review()))
+        .flatMap(review -> returns.earlier(review).stream())
+        .map(
+            sent ->
+                new ReturnsPage.Earlier(
+                    sent.agencyName()
+                        + ": "
+                        + sent.of().duty().name()
+                        + ", "
+                        + brief(sent.entry().happened().day()),
+                    ReturnCard.ofEarlier(sent)))
+        .toList();
   }
 
   private Optional<AgencyReturn> firstReceived() {

@@ -2,6 +2,7 @@ package org.candour.web.cases.returns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.candour.web.TestPageRenderer.rendered;
 
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.engine.assessment.AgencyReturn;
@@ -20,6 +22,43 @@ import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.Test;
 
 class ReplacedReturnsTest {
+  private static final String DEFERRING =
+      """
+      partnership: northshire
+      name: Northshire
+      version: 1
+      in force from: 2026-01-01
+      changes: First version.
+      documents: { Handbook: Northshire Handbook }
+      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
+      tags: { business-unit: the business unit }
+      agencies: { icb: { name: Northshire Health } }
+      posts: { manager: { name: Manager, is: business-unit } }
+      reviews:
+        local:
+          name: Local review
+          concept: rapid review
+          rule: NS-01
+          says: Cases are reviewed.
+          cites: Handbook
+          level: refuse
+          referral: { rule: NS-01 }
+          steps:
+            local-returns:
+              duty: Returns
+              who: each involved agency
+              rule: NS-01
+              set by case: There is no deadline.
+              answers: { given: Information provided, nothing-held: No information held }
+              asks: { what-is-known: { name: What is known?, takes: text, for: given } }
+            decide:
+              decision: What next
+              who: manager
+              rule: NS-01
+              options: { none: No review, defer: { name: Defer, reopens: local-returns } }
+              if they disagree: not set
+      """;
+
   private final CasePageFixture fixture =
       CasePageFixture.withStep("kent", "local-returns")
           .with(new AgencyEvent.AgenciesNamed("review-1", Set.of("icb", "kent-police")));
@@ -52,6 +91,50 @@ class ReplacedReturnsTest {
         .filteredOn(AgencyOption::selected)
         .extracting(AgencyOption::value)
         .contains("icb", "kent-police");
+  }
+
+  @Test
+  void the_tab_keeps_a_return_whose_step_was_reopened_beside_the_next_one() {
+    Framework policy = CasePageFixture.policy(DEFERRING);
+    CasePageFixture deferred =
+        CasePageFixture.of(policy, policy.pathway("local").orElseThrow())
+            .orElseThrow()
+            .with(new AgencyEvent.AgenciesNamed("review-1", Set.of("icb")))
+            .reported(returnFrom("icb"));
+    assertThat(tab(deferred).earlier()).isEmpty();
+
+    deferred.decide("decide", "defer");
+    deferred.reported(
+        new ProgressEvent.StepDone(
+            "review-1",
+            "local-returns",
+            Optional.of("icb"),
+            Optional.of("nothing-held"),
+            Map.of()));
+
+    assertThat(tab(deferred).earlier()).hasSize(1);
+    assertThat(rendered("returns/returns.vm", tab(deferred)))
+        .contains(
+            "No information held", "Earlier returns", "Seen twice.", "id=\"earlier-return-1\"");
+  }
+
+  @Test
+  void the_tab_keeps_a_return_whose_step_a_later_policy_removed() {
+    Framework policy = CasePageFixture.policy(DEFERRING);
+    CasePageFixture moved =
+        CasePageFixture.of(policy, policy.pathway("local").orElseThrow())
+            .orElseThrow()
+            .with(new AgencyEvent.AgenciesNamed("review-1", Set.of("icb")))
+            .reported(returnFrom("icb"))
+            .movedTo(CasePageFixture.policy(DEFERRING.replace("local-returns", "other-returns")));
+
+    assertThat(rendered("returns/returns.vm", tab(moved)))
+        .contains("Earlier returns", "Seen twice.");
+  }
+
+  private static ReturnsPage tab(CasePageFixture fixture) {
+    return new ReturnsPageBuilder(fixture.view(), Map.of(), Map.of(), true)
+        .build(Optional.empty(), List.of(), Optional.empty(), 1);
   }
 
   private static ProgressEvent returnFrom(String agency) {
