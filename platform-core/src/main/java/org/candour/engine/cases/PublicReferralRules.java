@@ -20,14 +20,11 @@ public record PublicReferralRules(Framework framework) {
   /** Answers of these kinds name the partnership's own people or cases. */
   private static final Set<FieldKind> INTERNAL = Set.of(FieldKind.PERSON, FieldKind.CASES);
 
-  /** This concept is the partners' own business, and asks for no review of a case. */
-  private static final String BETWEEN_PARTNERS = "escalation";
-
   /** Returns the types that the public form offers on a day: reviews first, then notices. */
   public List<ReviewType> types(LocalDate day) {
     return framework.caseTypes().stream()
         .filter(type -> !type.isAssurance() && type.until().filter(day::isAfter).isEmpty())
-        .filter(type -> !BETWEEN_PARTNERS.equals(type.concept()))
+        .filter(type -> !type.isEscalation())
         .filter(type -> !agencies(type).isEmpty())
         .filter(
             type ->
