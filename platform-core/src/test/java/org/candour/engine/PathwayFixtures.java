@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -111,6 +112,21 @@ public final class PathwayFixtures {
                     .replacedBy(Replacement.REPORT))
             .step());
     return with(plain, steps);
+  }
+
+  /** A rapid review whose referral says who is safe, and whose report asks something else. */
+  public static ReviewType withSafetyInReferral() {
+    ReviewType plain = rapidReview(10);
+    List<Step> steps = new ArrayList<>(plain.steps());
+    steps.add(
+        duty("act", "Agree any action", "NS-K-20", MANAGER, Guards.none())
+            .asking(
+                may(RuleFixtures.field("action", "What is needed?", FieldKind.NARRATIVE))
+                    .replacedBy(Replacement.REPORT))
+            .step());
+    List<PathwayQuestion> safety = List.of(may(SUMMARY.meaning(Meaning.PRESENT_SAFETY)));
+    return RecordCopy.with(
+        with(plain, steps), "referral", RecordCopy.with(plain.referral(), "questions", safety));
   }
 
   /** A rapid review whose returns need a note and, if asked for, a manager's approval. */

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.candour.application.common.sections.Markdown;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.reports.Attribution;
@@ -54,9 +55,7 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
   /** Returns the part of a section's text that the answers to its questions do not replace. */
   ReportText besideAnswers(ReportTemplate.Section section) {
     return new ReportText(
-        source(
-            section,
-            answer -> isCopied(answer) && ReportContent.standsBesideAnswers(section, answer)),
+        source(section, answer -> isCopied(answer) && standsBesideAnswers(section, answer)),
         ReportLayout.format(status));
   }
 
@@ -68,9 +67,25 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
     sources.stream()
         .flatMap(id -> record.answers().to(id, template))
         .filter(answer -> answer.isNarrative() && isCopied(answer))
-        .filter(answer -> !ReportContent.standsBesideAnswers(section, answer))
+        .filter(answer -> !standsBesideAnswers(section, answer))
         .forEach(answer -> add(answer, kept));
     return Markdown.escape(paragraphs(kept));
+  }
+
+  /** A statement about the present keeps its own question, unless the section asks the same. */
+  private boolean standsBesideAnswers(ReportTemplate.Section section, ReviewAnswer answer) {
+    return ReportContent.standsBesideAnswers(section, answer)
+        || (status.hasSummaryPage()
+            && answer.isAboutPresent()
+            && !asks(section, answer.field().meaning()));
+  }
+
+  private boolean asks(ReportTemplate.Section section, Meaning meaning) {
+    return record.review().type().steps().stream()
+        .flatMap(step -> step.questions().stream())
+        .filter(PathwayQuestion::isAnsweredInReport)
+        .map(PathwayQuestion::field)
+        .anyMatch(field -> section.answers().contains(field.id()) && field.meaning() == meaning);
   }
 
   /** A decision's “None” is a finding, but anyone else's adds nothing to a report. */

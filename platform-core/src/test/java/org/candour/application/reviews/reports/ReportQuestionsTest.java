@@ -104,6 +104,26 @@ class ReportQuestionsTest {
     assertThat(at.view("manager").unchecked().sections()).contains(SECTION);
   }
 
+  @Test
+  void does_not_take_over_a_statement_about_the_present(TestStore db) {
+    at =
+        new ReportFixture(
+            DecidedCase.on(db),
+            ReportFixture.policy(
+                PathwayFixtures.withSafetyInReferral(), List.of(QUESTION, "action")));
+    assertThat(section().questions()).extracting(ReportQuestion::draft).containsExactly("");
+
+    done(
+        at.execute(
+            "manager",
+            new ReportCommand.SaveReportSection(
+                REVIEW, SECTION, Optional.empty(), 0, Map.of("action", "A visit."), true)));
+
+    assertThat(section().passages())
+        .asString()
+        .containsSubsequence("Safety", "Referral, as at", "A fall.", "What is needed?", "A visit.");
+  }
+
   private Outcome<ReportView> answerInEditor(String text) {
     return at.execute(
         "manager",
