@@ -79,7 +79,7 @@ public enum Relationship {
   }
 
   /** Returns what the other person is in return: a mother's daughter, son or child. */
-  Relationship inverse(Optional<Sex> other) {
+  public Relationship inverse(Optional<Sex> other) {
     if (throughParent != null) {
       return kind == Kind.CHILD ? this : OTHER_RELATIVE;
     }

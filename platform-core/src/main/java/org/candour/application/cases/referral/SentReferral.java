@@ -52,6 +52,8 @@ public record SentReferral(
           FamilyFields.NAME,
           FamilyFields.RELATIONSHIP,
           FamilyFields.RELATED_TO,
+          FamilyFields.SECOND_RELATIONSHIP,
+          FamilyFields.SECOND_RELATED_TO,
           FamilyFields.BORN,
           FamilyFields.DIED_ON);
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
@@ -45,11 +46,16 @@ public final class ReferralEvents {
     for (int index = 0; index < family.relatives().size(); index++) {
       String member = Family.relativeId(index + 1L);
       Map<String, Value> details = new HashMap<>(family.relatives().get(index));
-      Value whose = details.get(FamilyFields.RELATED_TO);
-      if (whose != null && isListedLater(whose.displayText(), index, family)) {
-        details.remove(FamilyFields.RELATED_TO);
-        laterLinks.add(
-            new FamilyEvent.FamilyMemberChanged(member, Map.of(FamilyFields.RELATED_TO, whose)));
+      Map<String, Value> later = new HashMap<>();
+      for (String link : List.of(FamilyFields.RELATED_TO, FamilyFields.SECOND_RELATED_TO)) {
+        Value whose = details.get(link);
+        if (whose != null && isListedLater(whose.displayText(), index, family)) {
+          details.remove(link);
+          later.put(link, whose);
+        }
+      }
+      if (!later.isEmpty()) {
+        laterLinks.add(new FamilyEvent.FamilyMemberChanged(member, later));
       }
       events.add(new FamilyEvent.RelativeAdded(member, details));
     }
@@ -62,12 +68,15 @@ public final class ReferralEvents {
   }
 
   /**
-   * A relative can be listed before their subject, but can be linked only once both are recorded.
+   * A subject and their relative can be listed in either order, and are linked once both are
+   * recorded.
    */
   private static boolean isListedLater(
-      String subject, int index, ReferralCommand.ReferredFamily family) {
-    return family.subjects().keySet().stream()
-        .anyMatch(other -> other > index && Family.relativeId(other + 1L).equals(subject));
+      String person, int index, ReferralCommand.ReferredFamily family) {
+    return IntStream.range(index + 1, family.relatives().size())
+        .filter(
+            other -> family.subjects().containsKey(other) || family.subjects().containsKey(index))
+        .anyMatch(other -> Family.relativeId(other + 1L).equals(person));
   }
 
   /** Returns a referral's facts, with those of every subject. */

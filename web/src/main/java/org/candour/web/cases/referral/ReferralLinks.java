@@ -12,13 +12,21 @@ import org.candour.application.cases.family.SubjectStorage;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Relationship;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 
 /** Asks whose relative each person on a referral is, once it has more than one subject. */
 record ReferralLinks(ReferralFamilyForm family) {
+  /** The choice that makes a person the same relative to every other subject. */
+  private static final String ALL = "all";
+
+  /** How many relationships the family record holds for one person. */
+  private static final int MOST_LINKS = 2;
+
   static String control(int number) {
     return ReferralFamilyForm.prefix(number) + FamilyFields.RELATED_TO;
   }
@@ -38,6 +46,15 @@ record ReferralLinks(ReferralFamilyForm family) {
                         && !person(other).details().isEmpty()))
         .mapToObj(other -> new Option(Integer.toString(other), name(other)))
         .toList();
+  }
+
+  /** Returns the answers to choose from: each other subject and, if there are several, all. */
+  List<Option> choices(int number) {
+    List<Option> choices = new ArrayList<>(subjects(number));
+    if (choices.size() > 1) {
+      choices.add(new Option(ALL, Sentence.and(choices.stream().map(Option::label).toList())));
+    }
+    return choices;
   }
 
   /** Returns what to call a person. The first subject's number is 0. */
@@ -76,7 +93,7 @@ record ReferralLinks(ReferralFamilyForm family) {
   }
 
   private Optional<Option> chosen(int number) {
-    return subjects(number).stream()
+    return choices(number).stream()
         .filter(
             choice -> needsChoice(number) && family.submitted().is(control(number), choice.id()))
         .findFirst();
@@ -89,15 +106,16 @@ record ReferralLinks(ReferralFamilyForm family) {
   /** Returns a person's details with their subject's id, which does not count blank sections. */
   Map<String, Value> details(int number) {
     Map<String, Value> details = new LinkedHashMap<>(family.slot(number).values());
-    chosen(number)
-        .map(
-            choice ->
-                family.filledSlots().boxed().toList().indexOf(Integer.valueOf(choice.id())) + 1)
-        .ifPresent(
-            position ->
-                details.put(
-                    FamilyFields.RELATED_TO,
-                    new Value.Choice(SubjectStorage.referredId(position))));
+    List<FamilyMember.Link> links = links(number);
+    if (!links.isEmpty() && (chosen(number).isPresent() || person(number).links().isEmpty())) {
+      details.put(FamilyFields.RELATIONSHIP, new Value.Choice(links.get(0).relationship().id()));
+      details.put(FamilyFields.RELATED_TO, new Value.Choice(links.get(0).to()));
+    }
+    if (links.size() > 1) {
+      details.put(
+          FamilyFields.SECOND_RELATIONSHIP, new Value.Choice(links.get(1).relationship().id()));
+      details.put(FamilyFields.SECOND_RELATED_TO, new Value.Choice(links.get(1).to()));
+    }
     return details;
   }
 
@@ -117,11 +135,67 @@ record ReferralLinks(ReferralFamilyForm family) {
     return details;
   }
 
+  private List<Integer> chosenSubjects(int number) {
+    return chosen(number).stream()
+        .flatMap(
+            choice ->
+                subjects(number).stream()
+                    .filter(subject -> choice.id().equals(ALL) || subject.equals(choice)))
+        .map(subject -> Integer.valueOf(subject.id()))
+        .toList();
+  }
+
+  private String idOf(int number) {
+    return SubjectStorage.referredId(family.filledSlots().boxed().toList().indexOf(number) + 1);
+  }
+
+  /**
+   * Returns the relationships to record for a person. Those that do not fit in someone's own record
+   * go, the other way round, in the subject's.
+   */
+  private List<FamilyMember.Link> links(int number) {
+    List<FamilyMember.Link> links = new ArrayList<>();
+    if (chosen(number).isEmpty()) {
+      links.addAll(person(number).links());
+    }
+    chosenSubjects(number).stream()
+        .limit(MOST_LINKS)
+        .forEach(
+            subject -> links.add(new FamilyMember.Link(relationshipOf(number), idOf(subject))));
+    family
+        .filledSlots()
+        .filter(
+            other ->
+                family.submitted().is(control(other), ALL)
+                    && chosenSubjects(other).indexOf(number) >= MOST_LINKS)
+        .forEach(
+            other ->
+                links.add(
+                    new FamilyMember.Link(
+                        relationshipOf(other).inverse(Optional.empty()), idOf(other))));
+    return links;
+  }
+
+  private Relationship relationshipOf(int number) {
+    return person(number).links().get(0).relationship();
+  }
+
+  private boolean hasTooManyLinks(int number) {
+    return chosenSubjects(number).stream()
+        .skip(MOST_LINKS)
+        .anyMatch(subject -> links(subject).size() > MOST_LINKS);
+  }
+
   List<FieldError> errors() {
     List<FieldError> errors = new ArrayList<>();
     for (int number : family.filledSlots().toArray()) {
       if (needsChoice(number) && chosen(number).isEmpty()) {
         errors.add(FieldError.input(control(number), "Select whose relative this person is"));
+      } else if (hasTooManyLinks(number)) {
+        errors.add(
+            FieldError.input(
+                control(number),
+                "Select one person. Brothers and sisters are shown with the same parents, and the business unit can add other relationships"));
       } else if (pointsBeyondFirst(number) && person(number).links().isEmpty()) {
         errors.add(
             FieldError.input(

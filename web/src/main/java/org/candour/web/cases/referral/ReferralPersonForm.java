@@ -289,6 +289,9 @@ record ReferralPersonForm(ReferralForm form, int number) {
     if (number > 0 && exists() && data().text(prefix() + FamilyFields.NAME).isEmpty()) {
       controls.addAll(1, relationship());
     }
+    if (number > 0) {
+      controls.add(detail(FamilyFields.HOUSEHOLD));
+    }
     return controls.stream().map(ReferralControl::unmarked).toList();
   }
 
@@ -301,7 +304,7 @@ record ReferralPersonForm(ReferralForm form, int number) {
   }
 
   private List<ReferralControl> relationship() {
-    List<Option> subjects = links().subjects(number);
+    List<Option> subjects = links().choices(number);
     FormData shown =
         subjects.size() == 1 && data().text(ReferralLinks.control(number)).isEmpty()
             ? data().with(ReferralLinks.control(number), "0")
@@ -349,7 +352,7 @@ record ReferralPersonForm(ReferralForm form, int number) {
   }
 
   private Stream<ReferralControl> home() {
-    return Stream.of(detail(FamilyFields.HOUSEHOLD), detail(FamilyFields.ADDRESS), detail(UNSAFE));
+    return Stream.of(detail(FamilyFields.ADDRESS), detail(UNSAFE));
   }
 
   /** Returns the questions about a relative who is not a subject. */
@@ -357,7 +360,7 @@ record ReferralPersonForm(ReferralForm form, int number) {
     return Stream.of(
             Stream.of(fullName(prefix(), FamilyFields.NAME).unmarked()),
             relationship().stream(),
-            Stream.of(detail(FamilyFields.BORN), detail(UNBORN)),
+            Stream.of(detail(FamilyFields.BORN), detail(UNBORN), detail(FamilyFields.HOUSEHOLD)),
             home())
         .flatMap(Function.identity())
         .toList();

@@ -80,4 +80,32 @@ class ReferralFamilyFormTest {
         .containsExactly("relative-2-related-to");
     assertThat(form.relatives().get(0)).containsEntry("related-to", new Value.Choice("relative-3"));
   }
+
+  @Test
+  void gives_every_subject_the_same_mother() {
+    ReferralFamilyForm form =
+        form(
+            "relative-1-relationship",
+            "mother",
+            "relative-1-related-to",
+            "all",
+            "relative-2-name",
+            "Mercy",
+            "relative-2-subject",
+            "yes",
+            "relative-3-name",
+            "Joy",
+            "relative-3-subject",
+            "yes");
+
+    assertThat(form.errors(TODAY)).isEmpty();
+    assertThat(form.relatives().get(0))
+        .containsEntry("related-to", new Value.Choice("subject"))
+        .containsEntry("second-relationship", new Value.Choice("mother"))
+        .containsEntry("second-related-to", new Value.Choice("relative-2"));
+    assertThat(form.relatives().get(1)).containsOnlyKeys("name");
+    assertThat(form.relatives().get(2))
+        .containsEntry("relationship", new Value.Choice("child"))
+        .containsEntry("related-to", new Value.Choice("relative-1"));
+  }
 }
