@@ -171,8 +171,9 @@ public record SectionEditor(
      * Whether its own text comes before its other boxes, as it does if it is more than an aside.
      */
     public boolean leadsWithText() {
-      boolean alone = passages.isEmpty() && answers.stream().allMatch(answer -> answer.text().isEmpty());
-return writable && (alone || !text.isEmpty());
+      boolean alone =
+          passages.isEmpty() && answers.stream().allMatch(answer -> answer.text().isEmpty());
+      return writable && (alone || !text.isEmpty());
     }
   }
 
@@ -278,16 +279,16 @@ return writable && (alone || !text.isEmpty());
     int open = outline.stream().map(Entry::id).toList().indexOf(section.id());
     return outline.stream()
         .skip(open + 1L)
-        .filter(Entry::isDue)
+        .filter(entry -> entry.isDue() || !entry.gaps().isEmpty())
         .findFirst()
-        .or(() -> outline.stream().limit(Math.max(0, open)).filter(Entry::isLeft).findFirst());
+        .or(() -> outline.stream().filter(Entry::isLeft).findFirst());
   }
 
   /** Returns where a button leads. Any that is not recognised stays on this section. */
   String destination(String button) {
     return switch (button) {
       case "preview" -> reportUrl + "?preview=true";
-      case NEXT -> nextLeft().map(entry -> url(entry.id())).orElse(url());
+      case NEXT -> nextLeft().map(entry -> url(entry.id())).orElseGet(() -> destination("preview"));
       default ->
           outline.stream()
               .filter(entry -> button.equals(SECTION + entry.id()))

@@ -26,8 +26,19 @@ class SectionEditorTest {
   @Test
   void stops_once_at_an_optional_section_that_is_not_written() {
     assertThat(SectionEditor.firstLeft(OUTLINE)).isEqualTo("voice");
-    assertThat(after("facts")).isEqualTo("/sections/voice");
+    assertThat(after("facts")).isEqualTo("/sections/family");
+    assertThat(after("family")).isEqualTo("/sections/voice");
     assertThat(after("voice")).isEqualTo("/sections/learning");
     assertThat(after("learning")).isEqualTo("/sections/learning");
+  }
+
+  @Test
+  void opens_the_preview_once_no_section_is_left() {
+    SectionEditor.Open last = new SectionEditor.Open("voice", "", "", "", 0, true, List.of());
+
+    assertThat(
+            new SectionEditor("", OUTLINE.subList(0, 3), last, List.of(), Map.of())
+                .destination(SectionEditor.NEXT))
+        .isEqualTo("?preview=true");
   }
 }

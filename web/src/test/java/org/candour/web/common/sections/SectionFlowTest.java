@@ -81,7 +81,7 @@ class SectionFlowTest {
     FormData typed = opened("Old").with("text", "New");
 
     assertThat(submit("Old", typed.with("go", "next")).getLocation())
-        .hasPath("/report/sections/voice");
+        .hasPath("/report/sections/agencies");
     submit("Old", typed.with("quote", "s"));
     assertThat(saved).containsExactly("New", "New\n\nSchool: Tired.");
   }
