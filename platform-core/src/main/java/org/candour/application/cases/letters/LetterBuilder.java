@@ -35,7 +35,7 @@ import org.candour.engine.reports.SendingRule;
  * Builds a letter from the writer's view of the case.
  *
  * <p>Only the national Panel gets names and free-text reasons. Other recipients get the case
- * reference and initials, because anyone might open the letter.
+ * reference alone, because anyone might open the letter.
  */
 record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDate today) {
 
@@ -58,7 +58,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     body.add(new Passage.Words(signature()));
     String subject = report().map(ReportTemplate::name).orElse(review().type().name());
     return new GeneratedPaper(
-        subject + ": " + view.reference() + initials(),
+        subject + ": " + view.reference(),
         report().isPresent() && signOff().isEmpty() ? MARKING + " - DRAFT" : MARKING,
         body,
         DocumentNames.of(view, review(), to.title()),
@@ -90,11 +90,6 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
             + "\nOur reference: "
             + view.reference(),
         to.kind() == LetterKind.NATIONAL ? "Dear Panel members," : "Dear colleague,");
-  }
-
-  private String initials() {
-    String initials = CaseSubject.of(view.assessment().facts()).initials();
-    return initials.isEmpty() ? "" : " (" + initials + ")";
   }
 
   private String contact() {
@@ -345,12 +340,11 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
 
   private static String outcome(StepStatus decision) {
     boolean recommends = decision.step() instanceof Step.Decision step && step.recommends();
-    return (recommends ? "The recommendation" : "The decision")
-        + ", made on "
+    return "On "
         + LondonTime.format(decision.met().orElseThrow().day())
-        + ", was “"
-        + decision.asMade().outcomeLabel().orElseThrow()
-        + "”."
+        + (recommends ? ", we recommended" : ", we decided on")
+        + " this outcome: "
+        + Sentence.withFullStop(decision.asMade().outcomeLabel().orElseThrow())
         + decision.replacement().map(LetterBuilder::replacement).orElse("");
   }
 

@@ -73,9 +73,9 @@ class LettersTest {
       String letter =
           letter(decidedCase, "manager", kind, kind == LetterKind.AGENCY ? "police" : "")
               .orElseThrow();
-      assertTrue(letter.contains("(ZO)"), letter);
+      assertFalse(letter.contains("(ZO)"), letter);
       assertThat(letter)
-          .contains("The decision, made on 19 January 2026, was “")
+          .contains("On 19 January 2026, we decided on this outcome: ")
           .doesNotContain("TO FILL IN");
       assertFalse(letter.contains("Zoë"), letter);
       assertFalse(letter.contains("It was serious."), letter);
