@@ -118,6 +118,7 @@ public record AgencyReplies(Step step, List<AgencyReply> replies) {
         from.agency(),
         FrameworkNames.agency(view.framework(), from.agency()),
         kind(view, from, journal),
+        from.step().byAgency().getOrDefault(from.agency(), ""),
         dated
             .filter(entry -> entry.provenance() != Provenance.OUTSIDE_UNDATED)
             .map(entry -> entry.happened().day()),

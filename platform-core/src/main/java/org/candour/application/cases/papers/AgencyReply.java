@@ -3,16 +3,23 @@ package org.candour.application.cases.papers;
 import java.time.LocalDate;
 import java.util.Optional;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
 
 /**
  * What one agency sent when it was asked for a return.
  *
  * @param agency its id
+ * @param response the label of the response that it chose; empty if it chose none
  * @param day when it replied or, if it did not, when it was asked; empty if that is not recorded
  * @param sequence the entry that holds its return
  */
 public record AgencyReply(
-    String agency, String name, Kind kind, Optional<LocalDate> day, Optional<Long> sequence) {
+    String agency,
+    String name,
+    Kind kind,
+    String response,
+    Optional<LocalDate> day,
+    Optional<Long> sequence) {
 
   /** The form that a reply took. */
   public enum Kind {
@@ -37,7 +44,10 @@ public record AgencyReply(
     return switch (kind) {
       case ANSWERS -> "Sent a return.";
       case ONLY_A_FILE -> "Replied with a document, which is not reproduced here.";
-      case NIL_RETURN -> "Sent a nil return.";
+      case NIL_RETURN ->
+          response.isEmpty() || response.equalsIgnoreCase(AgencyReturn.Status.NIL_RETURN.label())
+              ? "Sent a nil return."
+              : "Replied “" + response + "”.";
       case NOTHING -> "No return had been received by " + LondonTime.format(by) + ".";
     };
   }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.TableLayout;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.time.LondonTime;
@@ -17,6 +18,7 @@ import org.candour.engine.family.Sex;
 public final class FamilyTables {
 
   private static final String NOT_RECORDED = "Not recorded";
+  private static final String NOT_KNOWN = "Not known";
 
   private FamilyTables() {}
 
@@ -35,10 +37,7 @@ public final class FamilyTables {
     add.accept("Also known as", member.otherNames().orElse(""));
     add.accept(
         member.isUnborn() ? "Expected date of birth" : "Date of birth",
-        member
-            .born()
-            .map(FamilyTables::date)
-            .orElse(absent(subject, Meaning.SUBJECT_BIRTH, complete)));
+        member.born().map(FamilyTables::date).orElse(absentBirth(subject, complete)));
     add.accept("Date of death", member.diedOn().map(FamilyTables::date).orElse(""));
     add.accept("Sex", sex(subject, complete));
     add.accept("Ethnicity", ethnicity(subject, complete));
@@ -56,21 +55,27 @@ public final class FamilyTables {
 
   /** Returns everyone who is not a subject, with the household first. Empty if there is nobody. */
   public static Optional<Passage.Table> relatives(Family family) {
-    List<List<String>> rows =
+    List<TableLayout.Row> rows =
         family.householdFirst().stream()
             .map(
                 member ->
-                    List.of(
-                        member.displayName() + (member.hasDied() ? " (died)" : ""),
-                        family.relationshipOf(member),
-                        born(member).orElse(NOT_RECORDED),
-                        inHousehold(member)))
+                    TableLayout.Row.of(
+                        TableLayout.Cell.of(
+                            member.displayName() + (member.hasDied() ? " (died)" : "")),
+                        TableLayout.Cell.of(family.relationshipOf(member)),
+                        TableLayout.Cell.of(born(member).orElse(NOT_KNOWN)),
+                        TableLayout.Cell.of(inHousehold(member))))
             .toList();
-    List<String> heads =
-        List.of("Family member", "Relationship", "Date of birth", "In the household");
+    // Left to its content, a column of years would be set to the right, against the next.
+    List<TableLayout.Column> columns =
+        List.of(
+            TableLayout.Column.left("Family member", 29),
+            TableLayout.Column.left("Relationship", 34),
+            TableLayout.Column.left("Date of birth", 19),
+            TableLayout.Column.left("In the household", 18));
     return rows.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Passage.Table("Family and household", heads, rows));
+        : Optional.of(Passage.Table.of("Family and household", columns, rows));
   }
 
   private static List<String> row(SubjectView subject, boolean complete) {
@@ -78,7 +83,7 @@ public final class FamilyTables {
     return List.of(
         subject.name()
             + member.otherNames().map(names -> " (also known as " + names + ")").orElse(""),
-        born(member).orElse(absent(subject, Meaning.SUBJECT_BIRTH, complete)),
+        born(member).orElse(absentBirth(subject, complete)),
         member.hasDied()
             ? "Death" + member.diedOn().map(day -> ", " + date(day)).orElse("")
             : subject
@@ -110,6 +115,18 @@ public final class FamilyTables {
         .member()
         .disability()
         .orElse(absent(subject, Meaning.SUBJECT_DISABILITY, complete));
+  }
+
+  /** Whether nobody has given a date of birth, as opposed to its being kept back. */
+  public static boolean isBirthUnknown(SubjectView subject, boolean complete) {
+    return subject.member().born().isEmpty()
+        && !subject.member().nameErased()
+        && !absentBirth(subject, complete).isEmpty();
+  }
+
+  /** The family record does not tell a date that was ticked as not known from one left blank. */
+  private static String absentBirth(SubjectView subject, boolean complete) {
+    return absent(subject, Meaning.SUBJECT_BIRTH, complete).isEmpty() ? "" : NOT_KNOWN;
   }
 
   private static Optional<String> born(FamilyMember member) {

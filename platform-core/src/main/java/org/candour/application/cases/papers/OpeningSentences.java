@@ -1,8 +1,10 @@
 package org.candour.application.cases.papers;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.document.write.pdf.Passage;
@@ -49,10 +51,18 @@ public record OpeningSentences(PaperSubjects subjects) {
     if (needsTable()) {
       passages.add(FamilyTables.subjects(subjects));
     } else {
+      Optional<String> shared = sharedIncident();
       // Without a name, a date would be read as that of the person before.
       all.stream()
           .filter(subject -> name(subject).isPresent())
-          .forEach(subject -> passages.add(new Passage.Words(String.join(" ", about(subject)))));
+          .sorted(Comparator.comparing(subject -> !subject.member().hasDied()))
+          .map(
+              subject ->
+                  about(subject).stream().filter(sentence -> !shared.equals(Optional.of(sentence))))
+          .forEach(
+              sentences ->
+                  passages.add(new Passage.Words(sentences.collect(Collectors.joining(" ")))));
+      shared.map(Passage.Words::new).ifPresent(passages::add);
     }
     return passages;
   }
@@ -69,6 +79,13 @@ public record OpeningSentences(PaperSubjects subjects) {
     boolean stated = meaning == Meaning.SUBJECT_DIED || meaning == Meaning.SUBJECT_HARMED;
     return (stated && question.kind() == FieldKind.YES_NO)
         || (meaning == Meaning.SUBJECT_DEATH && isDeclared());
+  }
+
+  /** Returns the sentence about the incident, if it is the same for every subject. */
+  private Optional<String> sharedIncident() {
+    List<Optional<String>> sentences =
+        subjects.all().stream().map(this::incident).distinct().toList();
+    return sentences.size() == 1 ? sentences.get(0) : Optional.empty();
   }
 
   private boolean isDeclared() {

@@ -2,7 +2,9 @@ package org.candour.application.common.request;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.body.Actor;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Deputises;
 import org.candour.domain.body.appointment.HoldsPost;
@@ -31,6 +33,28 @@ public final class CapacityFormatter {
   public static String of(
       PersonId person, PartnershipData data, Framework framework, LocalDate day) {
     return all(person, data, framework, day).stream().findFirst().orElse("no role");
+  }
+
+  /** Returns the capacity to print for outsiders. A seat gives way to a post or else an agency. */
+  public static String forOutsiders(
+      Actor actor, PartnershipData data, Framework framework, LocalDate day) {
+    List<Appointment> held = data.appointments().heldBy(actor.person(), day);
+    Optional<Appointment> seat =
+        held.stream()
+            .filter(
+                appointment ->
+                    appointment.holding() instanceof HoldsSeat
+                        || appointment.holding() instanceof Deputises)
+            .filter(appointment -> post(appointment, framework).anyMatch(actor.capacity()::equals))
+            .findFirst();
+    if (seat.isEmpty()) {
+      return actor.capacity();
+    }
+    return held.stream()
+        .filter(appointment -> appointment.holding() instanceof HoldsPost)
+        .flatMap(appointment -> post(appointment, framework))
+        .findFirst()
+        .orElse(framework.register().agencyName(seat.get().agency()));
   }
 
   private static Stream<String> post(Appointment appointment, Framework framework) {

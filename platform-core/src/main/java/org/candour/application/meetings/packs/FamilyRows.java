@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectView;
+import org.candour.application.cases.papers.FamilyTables;
 import org.candour.application.cases.papers.PaperSubjects;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
@@ -19,7 +20,7 @@ import org.candour.engine.family.Sex;
 import org.candour.engine.validation.Journal;
 
 /** The rows of a case summary that give each subject's details and family. */
-record FamilyRows(Family family, List<SubjectView> subjects) {
+record FamilyRows(Family family, List<SubjectView> subjects, boolean complete) {
 
   /**
    * Reads the family with the pack's meanings. If they do not say which answer is the subject's
@@ -27,16 +28,19 @@ record FamilyRows(Family family, List<SubjectView> subjects) {
    */
   static FamilyRows of(CaseView view, Instant made, PaperSubjects subjects) {
     if (!subjects.meanings().declares(Meaning.SUBJECT_NAME)) {
-      return new FamilyRows(view.family(), SubjectView.all(view));
+      return new FamilyRows(view.family(), SubjectView.all(view), false);
     }
     Family family =
         Family.of(Journal.of(view.history()).asOf(made), Instant.MAX)
             .withFacts(subjects.meanings().applyTo(view.assessment().facts()), view.framework());
-    return new FamilyRows(family, subjects.all());
+    return new FamilyRows(
+        family,
+        subjects.all(),
+        subjects.complete() && subjects.meanings().declares(Meaning.SUBJECT_BIRTH));
   }
 
   /**
-   * Returns the rows. What is not known is left out.
+   * Returns the rows. Apart from a date of birth, what is not known is left out.
    *
    * @param introduced whether an opening sentence has already named the subjects
    */
@@ -46,7 +50,7 @@ record FamilyRows(Family family, List<SubjectView> subjects) {
       Relatives relatives = new Relatives(family);
       for (SubjectView subject : subjects) {
         List<Passage> lines = new ArrayList<>();
-        details(subject.member()).map(Passage.Words::new).ifPresent(lines::add);
+        details(subject).map(Passage.Words::new).ifPresent(lines::add);
         List<String> own = relatives.of(subject.member()).stream().map(this::describe).toList();
         if (!own.isEmpty()) {
           lines.add(new Passage.Words("Family: " + Sentence.and(own)));
@@ -59,7 +63,7 @@ record FamilyRows(Family family, List<SubjectView> subjects) {
     } else {
       for (SubjectView subject : subjects) {
         add(rows, "Name", subject.member().name().filter(name -> !introduced).stream());
-        add(rows, "Personal details", details(subject.member()).stream());
+        add(rows, "Personal details", details(subject).stream());
       }
       add(rows, "Household", relatives(true));
       add(rows, "Other family", relatives(false));
@@ -83,11 +87,14 @@ record FamilyRows(Family family, List<SubjectView> subjects) {
   }
 
   /** Returns text such as "Male, White British, born 14 October 2026". */
-  private static Optional<String> details(FamilyMember member) {
+  private Optional<String> details(SubjectView subject) {
+    FamilyMember member = subject.member();
     return Stream.of(
             member.sex().map(Sex::label),
             member.ethnicity(),
             member.born().map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText()),
+            Optional.of("date of birth not known")
+                .filter(words -> FamilyTables.isBirthUnknown(subject, complete)),
             member.otherNames().map("also known as "::concat))
         .flatMap(Optional::stream)
         .reduce((first, next) -> first + ", " + next)

@@ -155,18 +155,23 @@ record PackSummary(
   }
 
   private List<Passage> returns(AgencyReplies kind, Map<String, Integer> pages) {
-    String page =
+    Optional<Integer> page =
         kind.replies().stream()
+            .filter(reply -> reply.kind() != AgencyReply.Kind.NIL_RETURN)
             .flatMap(reply -> partOf(reply).stream())
             .map(part -> pages.get(part.key()))
             .filter(Objects::nonNull)
-            .min(Comparator.naturalOrder())
-            .map(first -> " (page " + first + ")")
-            .orElse("");
+            .min(Comparator.naturalOrder());
     List<Passage> passages = new ArrayList<>();
-    passages.add(new Passage.Words(kind.sentence().replaceFirst("\\.$", page + ".")));
-    names(kind, reply -> reply.kind() == AgencyReply.Kind.NIL_RETURN)
-        .ifPresent(names -> passages.add(new Passage.Words(names + " sent a nil return.")));
+    Optional<String> nil = names(kind, reply -> reply.kind() == AgencyReply.Kind.NIL_RETURN);
+    if (nil.isEmpty()) {
+      String where = page.map(first -> " (page " + first + ")").orElse("");
+      passages.add(new Passage.Words(kind.sentence().replaceFirst("\\.$", where + ".")));
+    } else {
+      String rest = page.map(first -> " For the rest, see page " + first + ".").orElse("");
+      passages.add(new Passage.Words(kind.sentence()));
+      passages.add(new Passage.Words(nil.get() + " sent a nil return." + rest));
+    }
     names(kind, reply -> partOf(reply).filter(PackedPart::isWithdrawn).isPresent())
         .ifPresent(
             names ->

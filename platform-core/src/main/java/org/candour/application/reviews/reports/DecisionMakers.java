@@ -27,6 +27,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /** Drafts what a report says of who decided, who disagreed and who settled a disagreement. */
 record DecisionMakers(ReviewRecord record, ReportLayout layout) {
+  /** Fills the table's column for someone with no post. A line of text leaves it out. */
+  private static final String MEMBER = "Member";
 
   /** Returns the stages of the disagreement that a decision settled, if the layout shows them. */
   List<DisagreementAccount> stages(StepStatus step) {
@@ -131,8 +133,9 @@ record DecisionMakers(ReviewRecord record, ReportLayout layout) {
     String name = person.get(0).split(" \\(", 2)[0];
     // A role may already name its agency.
     String agency = person.get(1).contains(person.get(2)) ? "" : person.get(2);
+    String role = person.get(1).equals(MEMBER) ? "" : person.get(1);
     String line =
-        Stream.of(person.get(0), person.get(1), agency)
+        Stream.of(person.get(0), role, agency)
             .filter(cell -> !cell.isEmpty())
             .collect(Collectors.joining(", "));
     return new Passage.RunIn(name, line.substring(name.length()));
@@ -192,7 +195,7 @@ record DecisionMakers(ReviewRecord record, ReportLayout layout) {
   /** The agency has its own column, so it is dropped from the end of the role. */
   private String role(Attendee attendee) {
     if (attendee.posts().isEmpty() && attendee.as().seated()) {
-      return attendee.as() == AttendanceClass.DEPUTY ? "Deputy" : "Member";
+      return attendee.as() == AttendanceClass.DEPUTY ? "Deputy" : MEMBER;
     }
     return attendee
         .agency()

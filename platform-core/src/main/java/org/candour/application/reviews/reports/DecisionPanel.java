@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.candour.application.cases.papers.DecisionSentence;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.framework.Constitution;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.KnownEntry;
@@ -58,10 +59,20 @@ record DecisionPanel(ReportMaterial material) {
     material
         .record()
         .dissenters(step)
-        .ifPresent(names -> sentences.add(new Passage.Words(names + " disagreed.")));
+        .ifPresent(
+            names -> sentences.add(new Passage.Words(names + " disagreed." + pointerToDecision())));
     return sentences.isEmpty()
         ? Optional.empty()
         : Optional.of(new Passage.Labelled.Row("Disagreement", true, "", sentences));
+  }
+
+  private String pointerToDecision() {
+    List<ReportTemplate.Section> sections = material.template().sections();
+    return sections.stream()
+        .filter(section -> section.shows().contains(ReportTemplate.Listing.DECISION))
+        .findFirst()
+        .map(section -> " See section " + (sections.indexOf(section) + 1) + ".")
+        .orElse("");
   }
 
   private Optional<Passage.Labelled.Row> missingQuorum(KnownEntry decision) {

@@ -32,7 +32,8 @@ import org.candour.engine.reports.ReviewAnswer;
  * correcting the record. The API returns them, and reports before layout 5 print them.
  *
  * @param datesEachEvent whether it gives every notice, death and decision, unlike earlier layouts
- * @param datesStatements whether it dates even a lone answer about proceedings
+ * @param datesStatements whether it dates even a lone answer about proceedings, and names nobody in
+ *     a notice about everyone
  */
 record ReportDrafter(
     ReviewRecord record,
@@ -213,7 +214,7 @@ record ReportDrafter(
           String label =
               notice.doneName()
                   + SubjectView.aboutNotice(given, record.family())
-                      .filter(about -> datesEachEvent)
+                      .filter(about -> datesEachEvent && !(datesStatements && coversEveryone(step)))
                       .orElse("");
           given.knownDate().ifPresent(met -> rows.add(Map.entry(label, met.day())));
         }
@@ -233,6 +234,16 @@ record ReportDrafter(
       }
     }
     return rows;
+  }
+
+  /** Whether a step had one notice, which was about every subject. */
+  private boolean coversEveryone(StepStatus step) {
+    List<StepStatus> notices = printed(step);
+    return notices.size() == 1
+        && notices.get(0).schedule().deaths().isEmpty()
+        && record.family().subjects().stream()
+            .map(FamilyMember::id)
+            .allMatch(notices.get(0).subjects()::contains);
   }
 
   /** Earlier layouts give the latest notice, and did not wait for a further subject's. */

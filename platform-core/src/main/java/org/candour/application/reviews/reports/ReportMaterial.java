@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.papers.AgencyReplies;
 import org.candour.application.cases.papers.AnswerLayout;
 import org.candour.application.cases.papers.DeclaredMeanings;
@@ -78,7 +79,24 @@ record ReportMaterial(
   /** Returns an answer with its source, and for each subject if they differ. */
   PaperAnswer cite(ReviewAnswer answer) {
     return PaperAnswer.of(answer, record.answers().attribution(answer))
-        .withText(tables.forEachSubject(answer));
+        .withText(sharedText(answer).orElseGet(() -> tables.forEachSubject(answer)));
+  }
+
+  /** A name or a death is always said to be somebody's. */
+  private Optional<String> sharedText(ReviewAnswer answer) {
+    Field fact = answer.field();
+    if (answer.origin() != ReviewAnswer.Origin.FACT
+        || !record.answers().facts().hasSeveralSubjects()
+        || fact.meaning() == Meaning.SUBJECT_NAME
+        || fact.meaning() == Meaning.SUBJECT_DEATH) {
+      return Optional.empty();
+    }
+    List<String> texts =
+        SubjectView.all(record.family(), record.answers().facts()).stream()
+            .map(subject -> fact.displayText(subject.facts().of(fact.id())))
+            .distinct()
+            .toList();
+    return texts.size() == 1 ? Optional.of(texts.get(0)) : Optional.empty();
   }
 
   /** Returns the first section that is drafted from the account of what happened. */

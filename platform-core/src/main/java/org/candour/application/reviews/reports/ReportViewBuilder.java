@@ -10,6 +10,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.cases.papers.DeclaredMeanings;
 import org.candour.application.common.journal.Redactor;
+import org.candour.application.common.request.CapacityFormatter;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.sections.ReportText;
@@ -88,7 +89,7 @@ record ReportViewBuilder(
             status
                 .response()
                 .filter(entry -> status.state() == ReportStatus.State.SIGNED_OFF)
-                .map(entry -> ReportView.Act.of(entry, namedAt(view, entry)))),
+                .map(entry -> signature(view, entry))),
         withPrintGaps(shown.sections(), template, status, view),
         ReportStatus.isDecided(review, template),
         !shown.readsAs(current) || SendingRule.isSuperseded(review, view.history()),
@@ -115,6 +116,14 @@ record ReportViewBuilder(
                     LetterheadService.texts(request),
                     Stream.of(template.name(), template.recipient(), signer))));
     return checked;
+  }
+
+  private ReportView.Act signature(CaseView view, JournalEntry entry) {
+    ReportView.Act act = ReportView.Act.of(entry, namedAt(view, entry));
+    String role =
+        CapacityFormatter.forOutsiders(
+            entry.metadata().by(), request.data(), view.framework(), LondonTime.dayOf(act.at()));
+    return new ReportView.Act(act.name(), role, act.at());
   }
 
   private CaseView namedAt(CaseView view, JournalEntry entry) {

@@ -124,9 +124,27 @@ public final class ReviewRecord {
     return answers.completion(step).map(KnownEntry::event).flatMap(this::dissent);
   }
 
-  /** Names those who voted against a decision that was still made. */
+  /** Names those who voted against a decision that was still made, each with their agency. */
   Optional<String> dissenters(StepStatus step) {
-    return answers.completion(step).map(KnownEntry::event).flatMap(this::dissenters);
+    List<String> against =
+        answers.completion(step).map(KnownEntry::event).stream()
+            .flatMap(
+                decision ->
+                    new Disagreement(decision.answers(), decision.basedOnSitting())
+                        .dissenters().stream()
+                            .map(person -> personName(person) + agencyAt(decision, person)))
+            .toList();
+    return against.isEmpty() ? Optional.empty() : Optional.of(Sentence.and(against));
+  }
+
+  private String agencyAt(JournalEvent decision, PersonId person) {
+    return decision.basedOnSitting().stream()
+        .flatMap(meeting -> meeting.present().stream())
+        .filter(attendee -> attendee.person().equals(person))
+        .flatMap(attendee -> attendee.agency().stream())
+        .findFirst()
+        .map(agency -> " (" + agencyName(agency) + ")")
+        .orElse("");
   }
 
   private Optional<String> dissenters(JournalEvent decision) {

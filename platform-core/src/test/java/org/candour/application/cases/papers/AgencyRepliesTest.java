@@ -22,7 +22,12 @@ class AgencyRepliesTest {
             .mapToObj(
                 i ->
                     new AgencyReply(
-                        "a" + i, "Agency " + i, kinds[i], Optional.of(DAY), Optional.empty()))
+                        "a" + i,
+                        "Agency " + i,
+                        kinds[i],
+                        "Not involved",
+                        Optional.of(DAY),
+                        Optional.empty()))
             .toList());
   }
 
@@ -51,7 +56,7 @@ class AgencyRepliesTest {
         .extracting(reply -> reply.note() + ": " + reply.sentence(DAY))
         .containsExactly(
             "Return, 21 Jan 2027: Replied with a document, which is not reproduced here.",
-            "21 Jan 2027: Sent a nil return.",
+            "21 Jan 2027: Replied “Not involved”.",
             "Asked 21 Jan 2027: No return had been received by 21 January 2027.");
   }
 }

@@ -183,4 +183,25 @@ class OpeningSentencesTest {
             "Ethnicity: Not recorded",
             "Disability: Not recorded");
   }
+
+  @Test
+  void put_a_death_first_and_give_a_shared_date_once() {
+    SubjectView ion =
+        subject(Map.of("who", text("Ion Reed"), "hurt", YES, "when", day("2027-03-01")));
+    SubjectView ana =
+        subject(
+            Map.of(
+                "who", NAME, "lost", YES, "until", day("2027-03-06"), "when", day("2027-03-01")));
+
+    assertThat(opening(subjects(ion, ana)))
+        .endsWith(
+            "people. Ana Reed died on 6 March 2027. Ion Reed was seriously harmed. The incident was on 1 March 2027.");
+  }
+
+  @Test
+  void are_matched_by_details_that_say_a_date_of_birth_is_not_known() {
+    assertThat(FamilyTables.details(subject(Map.of("since", new Value.NotKnown())), true))
+        .extracting(fact -> fact.label() + ": " + fact.value())
+        .contains("Date of birth: Not known");
+  }
 }

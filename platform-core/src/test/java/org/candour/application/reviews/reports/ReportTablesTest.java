@@ -104,7 +104,16 @@ class ReportTablesTest {
             PlainPassages.texts(
                 new ReportFixture(decided, policy).paper("manager").passages().get(0)))
         .as("the panel on page 1")
-        .anyMatch(text -> text.contains("nurse disagreed."))
+        .anyMatch(text -> text.matches("(?s).*nurse \\(.+\\) disagreed\\. See section 5\\..*"))
         .noneMatch(text -> text.contains("Quorum"));
+    assertThat(
+            new ReportFixture(decided, policy)
+                .view("manager")
+                .section("deciders")
+                .orElseThrow()
+                .passages())
+        .asString()
+        .contains("nurse")
+        .doesNotContain("Member,");
   }
 }
