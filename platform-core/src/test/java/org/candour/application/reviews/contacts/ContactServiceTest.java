@@ -38,6 +38,10 @@ import org.candour.domain.time.OnDate;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.Promise;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Relationship;
+import org.candour.engine.family.Relatives;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.Test;
@@ -245,6 +249,37 @@ class ContactServiceTest {
     assertThat(outbox.next(db.here()).orElseThrow().items())
         .extracting(MailItem::subject)
         .contains("You are the family contact (" + scenario.reference() + ")");
+  }
+
+  @Test
+  void a_referral_can_give_three_subjects_one_mother_wherever_she_is_listed(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    Map<String, Value> facts = Map.of("child", new Value.YesNo(true));
+    ReferralCommand.ReferredFamily family =
+        new ReferralCommand.ReferredFamily(
+            Map.of(),
+            List.of(
+                Families.details("name=Joy Finch;relationship=child;related-to=relative-2"),
+                Families.details(
+                    "relationship=mother;related-to=subject;second-relationship=mother;second-related-to=relative-3"),
+                Families.details("name=Sam Finch")),
+            Map.of(0, facts, 2, facts));
+    ReferralCommand.Refer refer =
+        new ReferralCommand.Refer(
+            "rapid",
+            "council",
+            facts,
+            Map.of("summary", new Value.Text("A fire.")),
+            Optional.of(family));
+
+    Family recorded =
+        done(scenario.casework().cases().refer(scenario.unit(), refer, CommandOptions.now()))
+            .family();
+
+    FamilyMember mother = recorded.member("relative-2").orElseThrow();
+    assertThat(recorded.subjects())
+        .hasSize(3)
+        .allMatch(subject -> new Relatives(recorded).is(mother, Relationship.MOTHER, subject));
   }
 
   @Test
