@@ -70,11 +70,12 @@ class ReportPaperTest {
     Page page = Page.of(report.caseView().caller(), MenuSection.BUSINESS, "Report");
     ReportEditorPage editor = ReportEditorPage.of(report, section);
     return RenderedPages.html(
-        new SectionFlow<ReportEditorPage>(shown -> shown.editor(), shown -> new FormPage("reports/editor.vm", page, shown))
+        new SectionFlow<ReportEditorPage>(
+                shown -> shown.editor(), shown -> new FormPage("reports/editor.vm", page, shown))
             .show(editor, FormData.empty()));
   }
 
-private static void save(String reference, String section, String box, String text) {
+  private static void save(String reference, String section, String box, String text) {
     execute(
         reference,
         new ReportCommand.SaveReportSection(
@@ -107,7 +108,7 @@ private static void save(String reference, String section, String box, String te
     assertThat(text(kent.casework.reports().paper(UNIT, DECIDED, REVIEW).orElseThrow().passages()))
         .containsOnlyOnce("was stabbed near his placement")
         .containsOnlyOnce("The themes were reviewed last year")
-        .contains("Point considered", "We asked 3 agencies", "Sent a nil return.")
+        .contains("Point considered", "We asked 3 agencies", "Replied “No information held”.")
         .doesNotContain(
             "Details", "The child died", "Referral: ", "Rapid review decision: ", "Quorum");
     assertThat(
@@ -237,7 +238,7 @@ private static void save(String reference, String section, String box, String te
       assertThat(signed.words())
           .contains(
               "Maisie Dunmore, aged 3, was seriously harmed.",
-              "signed off this report on 10 June 2026.");
+              "Marie Lennox, Dudley Metropolitan Borough Council, signed off this report on 10 June 2026.");
       signed.assertOnlyWithholdingChangesIt();
     }
   }

@@ -89,7 +89,7 @@ record ReportViewBuilder(
             status
                 .response()
                 .filter(entry -> status.state() == ReportStatus.State.SIGNED_OFF)
-                .map(entry -> signature(view, entry))),
+                .map(entry -> signature(view, status, entry))),
         withPrintGaps(shown.sections(), template, status, view),
         ReportStatus.isDecided(review, template),
         !shown.readsAs(current) || SendingRule.isSuperseded(review, view.history()),
@@ -118,8 +118,12 @@ record ReportViewBuilder(
     return checked;
   }
 
-  private ReportView.Act signature(CaseView view, JournalEntry entry) {
+  /** Earlier layouts keep the capacity that was recorded. */
+  private ReportView.Act signature(CaseView view, ReportStatus status, JournalEntry entry) {
     ReportView.Act act = ReportView.Act.of(entry, namedAt(view, entry));
+    if (!status.hasSummaryPage()) {
+      return act;
+    }
     String role =
         CapacityFormatter.forOutsiders(
             entry.metadata().by(), request.data(), view.framework(), LondonTime.dayOf(act.at()));
