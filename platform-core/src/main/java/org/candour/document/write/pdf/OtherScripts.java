@@ -184,11 +184,13 @@ record OtherScripts(Typeface face) {
     canvas.translate(-left, ASCENT * ShapedText.SIZE);
     canvas.fill(shaped.outline());
     canvas.dispose();
+    // The renderer enlarges an image to its own max-width, so a box around it takes the limit.
     return String.format(
         Locale.ROOT,
-        "<img alt=\"%s\" style=\"width: %.2fem; max-width: 100%%; vertical-align: -%.2fem\" src=\"%s%s\"/>",
-        text,
+        "<bdi style=\"display: inline-block; width: %.2fem; max-width: 100%%\">"
+            + "<img alt=\"%s\" style=\"width: 100%%; vertical-align: -%.2fem\" src=\"%s%s\"/></bdi>",
         image.getWidth() / ShapedText.SIZE,
+        text,
         DESCENT,
         BookletHtmlBuilder.EMBEDDED_PNG,
         Base64.getEncoder().encodeToString(png(image)));

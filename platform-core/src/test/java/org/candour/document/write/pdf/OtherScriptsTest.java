@@ -1,11 +1,19 @@
 package org.candour.document.write.pdf;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.awt.geom.Area;
 import java.awt.geom.Rectangle2D;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.contentstream.operator.Operator;
+import org.apache.pdfbox.cos.COSNumber;
+import org.apache.pdfbox.pdfparser.PDFStreamParser;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
 import org.candour.document.write.drawing.ShapedText;
 import org.candour.document.write.pdf.Booklet.Body;
 import org.candour.document.write.pdf.Booklet.Part;
@@ -42,7 +50,33 @@ class OtherScriptsTest {
     String html =
         new OtherScripts(new Typeface()).replaceIn("<p title=\"王\">Mr محمد عبد الله, 3</p>");
 
-    assertThat(html).matches("<p title=\"王\">Mr <img alt=\"محمد عبد الله\"[^>]*/>, 3</p>");
+    assertThat(html)
+        .matches("<p title=\"王\">Mr <bdi[^>]*><img alt=\"محمد عبد الله\"[^>]*/></bdi>, 3</p>");
+  }
+
+  @Test
+  void a_name_is_not_enlarged_to_fill_a_narrow_column() throws IOException {
+    String name = "ليلى عبد الرحمن";
+    Passage facts = new Passage.Facts(List.of(new Passage.Facts.Fact("Name", name)));
+    PrintedFile pack =
+        PrintedFile.of(
+            new Part(
+                "", "Names", "", new Body.Written(List.of(new Passage.Words(name), facts)), 0));
+
+    List<Float> widths = new ArrayList<>();
+    try (PDDocument document = Loader.loadPDF(pack.pdf)) {
+      for (PDPage page : document.getPages()) {
+        List<Object> tokens = new PDFStreamParser(page).parse();
+        for (int at = 0; at < tokens.size(); at++) {
+          // An image is drawn by "width 0 0 height x y cm /name Do".
+          if (tokens.get(at) instanceof Operator operator && operator.getName().equals("Do")) {
+            widths.add(((COSNumber) tokens.get(at - 8)).floatValue());
+          }
+        }
+      }
+    }
+    assertThat(widths).hasSize(2);
+    assertThat(widths.get(1)).isCloseTo(widths.get(0), withinPercentage(10));
   }
 
   @Test
