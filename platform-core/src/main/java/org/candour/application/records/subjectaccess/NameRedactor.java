@@ -11,6 +11,7 @@ import org.candour.application.common.identifiers.IndexedText;
 import org.candour.application.common.identifiers.PersonName;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PassageRewriter;
 import org.candour.document.write.pdf.PlainPassages;
 import org.candour.engine.matching.WordIndex;
 
@@ -52,39 +53,23 @@ public final class NameRedactor {
   /** The paper with every text redacted, including the title that becomes its metadata. */
   GeneratedPaper redact(GeneratedPaper paper) {
     return new GeneratedPaper(
-        redact(paper.title()),
-        paper.marking(),
-        PlainPassages.of(paper.passages()).stream()
-            .map(passage -> rewrite(passage, this::redact))
-            .toList());
+        redact(paper.title()), paper.marking(), rewrite(paper.passages(), this::redact));
   }
 
-  /** Returns the passage with a change made to each of its texts. */
-  static Passage rewrite(Passage passage, UnaryOperator<String> change) {
-    if (passage instanceof Passage.Words words) {
-      return new Passage.Words(change.apply(words.text()));
-    }
-    if (passage instanceof Passage.Heading heading) {
-      return new Passage.Heading(change.apply(heading.text()));
-    }
-    if (passage instanceof Passage.Subheading subheading) {
-      return new Passage.Subheading(change.apply(subheading.text()));
-    }
-    if (passage instanceof Passage.Points || passage instanceof Passage.Items) {
-      return new Passage.Points(PlainPassages.texts(passage).map(change).toList());
-    }
-    if (passage instanceof Passage.Answer answer) {
-      return new Passage.Answer(change.apply(answer.question()), change.apply(answer.text()));
-    }
-    if (passage instanceof Passage.Picture picture) {
-      // names cannot be removed from a picture, so its description takes its place
-      return new Passage.Words(change.apply(picture.drawing().description()));
-    }
-    Passage.Table table = (Passage.Table) passage;
-    return new Passage.Table(
-        change.apply(table.name()),
-        table.heads().stream().map(change).toList(),
-        table.rows().stream().map(row -> row.stream().map(change).toList()).toList());
+  /**
+   * Returns the passages with a change made to each of their texts. Names cannot be removed from a
+   * picture, so its description takes its place.
+   */
+  static List<Passage> rewrite(List<Passage> passages, UnaryOperator<String> change) {
+    return new PassageRewriter(change)
+        .rewrite(
+            PlainPassages.of(passages).stream()
+                .map(
+                    passage ->
+                        passage instanceof Passage.Picture picture
+                            ? new Passage.Words(picture.drawing().description())
+                            : passage)
+                .toList());
   }
 
   String redact(String text) {

@@ -120,10 +120,9 @@ final class Withholding {
               && content.stream().allMatch(Passage.Words.class::isInstance);
       if (keeps(section.topics()) && !emptied) {
         List<Passage> context =
-            section.context().stream()
-                .flatMap(passage -> without(omitted, passage))
-                .map(passage -> NameRedactor.rewrite(passage, redact))
-                .toList();
+            NameRedactor.rewrite(
+                section.context().stream().flatMap(passage -> without(omitted, passage)).toList(),
+                redact);
         passages.addAll(
             new RecordSection(
                     redact.apply(section.title()), false, section.byline(), context, content)
@@ -135,18 +134,15 @@ final class Withholding {
 
   private Stream<Passage> kept(RecordLine line, UnaryOperator<String> redact) {
     if (keeps(line.topics())) {
-      return line.printed().stream()
-          .map(passage -> line.identifying() ? passage : NameRedactor.rewrite(passage, redact));
+      return (line.identifying() ? line.printed() : NameRedactor.rewrite(line.printed(), redact))
+          .stream();
     }
     boolean onlyRestricted =
         line.topics().stream()
             .filter(this::leavesOut)
             .allMatch(topic -> topic.kind() == Topic.Kind.RESTRICTED);
-    return line
-        .unrestricted()
-        .filter(rest -> onlyRestricted)
-        .map(rest -> NameRedactor.rewrite(rest, redact))
-        .stream();
+    return line.unrestricted().filter(rest -> onlyRestricted).stream()
+        .flatMap(rest -> NameRedactor.rewrite(List.of(rest), redact).stream());
   }
 
   /** Minutes reprint a decision's answers, the short ones as rows of a table. */
