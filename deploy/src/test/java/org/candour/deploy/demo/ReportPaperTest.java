@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.candour.application.cases.family.Genogram;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
@@ -124,6 +125,17 @@ class ReportPaperTest {
   }
 
   @Test
+  void draws_the_family_with_their_ages_at_the_incident() {
+    ReportView report = report(DECIDED);
+    LocalDate incident = LocalDate.of(2026, 5, 6);
+
+    assertThat(kent.casework.reports().paper(UNIT, DECIDED, REVIEW).orElseThrow().passages())
+        .containsSequence(
+            new Passage.Picture(Genogram.of(report.caseView().family(), incident).drawing()),
+            new Passage.Note("Ages are as at 6 May 2026."));
+  }
+
+  @Test
   void dates_old_proceedings_and_has_them_checked_in_a_box() {
     String old = "The police are investigating the stabbing.";
     assertThat(text(section(DECIDED, "case-details").passages()))
@@ -204,6 +216,8 @@ class ReportPaperTest {
 
     assertThat(editor(OPEN, "what-happened"))
         .contains("Which events should the report list?", "Visit 16.");
+    assertThat(text(section(OPEN, "what-happened").passages()))
+        .containsPattern("This report does not list the \\d+ recorded events");
     String third =
         section(OPEN, "what-happened").boxes().others().stream()
             .flatMap(box -> box.choices().entrySet().stream())

@@ -1,6 +1,7 @@
 package org.candour.application.cases.papers;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -60,6 +62,39 @@ public record PaperSubjects(List<SubjectView> all, DeclaredMeanings meanings, bo
   /** Whether it is certain that nobody gave an answer, as opposed to its being kept back. */
   boolean isUnrecorded(SubjectView subject, Meaning meaning) {
     return complete && subject.facts().valuesOf(meaning).noneMatch(PaperSubjects::isHidden);
+  }
+
+  /** Returns the day of a genogram's ages: the incident's, if there is one exact date. */
+  public LocalDate dayOfAges(LocalDate otherwise) {
+    List<Optional<LocalDate>> days =
+        all.stream()
+            .map(
+                subject ->
+                    subject
+                        .facts()
+                        .dateOf(Meaning.INCIDENT_DATE)
+                        .flatMap(Value::moment)
+                        .map(EventTime::day))
+            .distinct()
+            .toList();
+    // A subject who was born or died since would be drawn with the wrong age.
+    return days.stream()
+        .filter(only -> days.size() == 1)
+        .flatMap(Optional::stream)
+        .filter(
+            day ->
+                all.stream()
+                    .noneMatch(
+                        subject ->
+                            subject.member().ageOn(day).isEmpty()
+                                || subject
+                                    .member()
+                                    .diedOn()
+                                    .flatMap(Value::knownDay)
+                                    .filter(died -> died.first().isAfter(day))
+                                    .isPresent()))
+        .findFirst()
+        .orElse(otherwise);
   }
 
   /** Returns an age such as "10 weeks" or "7", if both dates are exact and in that order. */

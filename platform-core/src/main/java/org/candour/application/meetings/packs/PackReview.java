@@ -11,6 +11,7 @@ import org.candour.application.cases.papers.PaperSubjects;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -142,7 +143,7 @@ final class PackReview {
     Optional<Genogram> genogram =
         Optional.of(FamilyRows.of(whenPacked(), made, subjects).family())
             .filter(family -> view.reads(review.review()) && family.members().size() > 1)
-            .map(family -> Genogram.of(family, ReviewPartsBuilder.dayOfAges(subjects, made)));
+            .map(family -> Genogram.of(family, subjects.dayOfAges(LondonTime.dayOf(made))));
     // The pack's pages have no room for the labels of a later restriction.
     CaseView packed = view.without(RestrictedContent.in(view.history()).since(made));
     return new ReviewPartsBuilder(

@@ -1,7 +1,5 @@
 package org.candour.application.meetings.packs;
 
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,20 +10,16 @@ import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.files.FileView;
-import org.candour.application.cases.papers.PaperSubjects;
 import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.document.write.pdf.FittedTables;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
-import org.candour.domain.criteria.Meaning;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Rule;
-import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
@@ -97,7 +91,7 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
     List<String> notes = new ArrayList<>();
     notes.add(
         "Ages are as at "
-            + LondonTime.format(dayOfAges(snapshot.subjects(), snapshot.made()))
+            + LondonTime.format(snapshot.subjects().dayOfAges(LondonTime.dayOf(snapshot.made())))
             + ".");
     genogram
         .omissions()
@@ -113,39 +107,6 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
             ByteString.utf8(passages.toString()).sha256().hex(),
             passages)
         .as(PackedPart.Kind.GENOGRAM);
-  }
-
-  /** A genogram's ages are at the incident, as the summary's are, if there is one exact date. */
-  static LocalDate dayOfAges(PaperSubjects subjects, Instant made) {
-    List<Optional<LocalDate>> days =
-        subjects.all().stream()
-            .map(
-                subject ->
-                    subject
-                        .facts()
-                        .dateOf(Meaning.INCIDENT_DATE)
-                        .flatMap(Value::moment)
-                        .map(EventTime::day))
-            .distinct()
-            .toList();
-    // A subject who was born or died since would be drawn with the wrong age.
-    return days.stream()
-        .filter(only -> days.size() == 1)
-        .flatMap(Optional::stream)
-        .filter(
-            day ->
-                subjects.all().stream()
-                    .noneMatch(
-                        subject ->
-                            subject.member().ageOn(day).isEmpty()
-                                || subject
-                                    .member()
-                                    .diedOn()
-                                    .flatMap(Value::knownDay)
-                                    .filter(died -> died.first().isAfter(day))
-                                    .isPresent()))
-        .findFirst()
-        .orElse(LondonTime.dayOf(made));
   }
 
   private static boolean sendsPack(Step step) {

@@ -34,9 +34,14 @@ record ReportEvents(Map<String, ChronologyEvent> all, Optional<List<String>> cho
   /** Returns text such as "8 of 40 recorded events", if any is left out. */
   Optional<String> note() {
     int printed = ticked().size();
-    return printed == all.size()
-        ? Optional.empty()
-        : Optional.of(printed + " of " + Plural.count(all.size(), "recorded event"));
+    if (printed == all.size()) {
+      return Optional.empty();
+    }
+    String recorded = Plural.count(all.size(), "recorded event");
+    return Optional.of(
+        printed == 0
+            ? "This report does not list the " + recorded + "."
+            : printed + " of " + recorded);
   }
 
   Optional<ReportBox> box() {

@@ -67,6 +67,11 @@ record ReportMaterial(
     return tables.template();
   }
 
+  /** Returns the day of the genogram's ages. Earlier layouts gave them as at submission. */
+  LocalDate dayOfAges() {
+    return status.hasSummaryPage() ? subjects.dayOfAges(day) : day;
+  }
+
   AnswerLayout layout() {
     return new AnswerLayout(subjects.meanings(), restricted);
   }

@@ -264,7 +264,7 @@ record ReportViewBuilder(
         section,
         number,
         material.tables().leadingTables(section),
-        material.tables().genogram(section, material.day()),
+        material.tables().genogram(section, material.dayOfAges()),
         status.hasAgencyBoxes(section.id()) ? builder.joined(boxes) : text,
         material
             .tables()

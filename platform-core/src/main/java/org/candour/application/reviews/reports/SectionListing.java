@@ -14,12 +14,14 @@ import org.candour.application.cases.papers.OpeningSentences;
 import org.candour.application.cases.papers.PaperAnswer;
 import org.candour.application.cases.papers.PaperChronology;
 import org.candour.application.cases.papers.PaperSubjects;
+import org.candour.document.write.drawing.Drawing;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -64,7 +66,7 @@ record SectionListing(ReportMaterial material, ReportSection section) {
             before.add(subjects(subjects));
           }
           FamilyTables.relatives(material.record().family()).ifPresent(after::add);
-          section.genogram().map(Passage.Picture::new).ifPresent(after::add);
+          section.genogram().map(this::genogram).ifPresent(after::addAll);
         }
         case DECISION -> before.add(decisions(afterOutcome));
         case AGENCIES -> {} // they have boxes
@@ -97,6 +99,12 @@ record SectionListing(ReportMaterial material, ReportSection section) {
       passages.add(material.tables().actions(actions));
     }
     return passages;
+  }
+
+  private List<Passage> genogram(Drawing drawing) {
+    return List.of(
+        new Passage.Picture(drawing),
+        new Passage.Note("Ages are as at " + LondonTime.format(material.dayOfAges()) + "."));
   }
 
   /** A policy may keep a decision's yes or no answers among the facts of the case. */
