@@ -59,6 +59,7 @@ class ReleasedPapersTest {
       List<String> packs = pack.oldAndNew();
       new ConfirmedMinutes(installation).assertOnlyErasureChangesThem();
       pack.assertUnchangedByNewMeaningsAndNames(installation, packs);
+      SentPack.assertWithholdingReachesIt(installation);
     }
   }
 

@@ -5,13 +5,16 @@ import static org.candour.deploy.released.ReleasedPapers.MANAGER;
 import static org.candour.deploy.released.ReleasedPapers.PACKED_CASE;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.fixture.CaseworkFixture;
 import org.candour.domain.criteria.Value;
+import org.candour.engine.assessment.AgencyReturn;
 
 /** Test fixture: the pack that release 1.2.0 sent, which has new pages but the same papers. */
 record SentPack(ReleasedPapers papers) {
@@ -79,6 +82,35 @@ record SentPack(ReleasedPapers papers) {
     assertThat(later.pack())
         .doesNotContain("Grace Marsh")
         .endsWith(before.get(0).substring(before.get(0).indexOf("Grace Adeyemi created")));
+  }
+
+  /** Restricts one agency's return, long after the pack was sent. */
+  static void assertWithholdingReachesIt(InstallationFixture installation) throws IOException {
+    Instant now = ReleasedPapers.RELEASE.endOfDay().plusSeconds(30_000);
+    ReleasedPapers later = new ReleasedPapers(installation.store(), now);
+    CaseworkFixture office = later::casework;
+    String secret = "eleven weeks to arrive";
+    assertThat(spaced(later.pack())).contains(secret);
+    CaseView view = office.view(MANAGER, PACKED_CASE);
+    AgencyReturn surgery =
+        AgencyReturn.in(view.assessment()).stream()
+            .filter(
+                sent -> view.framework().register().agencyName(sent.agency()).contains("Surgery"))
+            .findFirst()
+            .orElseThrow();
+    String answer =
+        view.history().stream()
+            .flatMap(entry -> entry.event().answers().entrySet().stream())
+            .filter(given -> given.getValue().displayText().contains(secret))
+            .findFirst()
+            .orElseThrow()
+            .getKey();
+
+    office.restrict(MANAGER, PACKED_CASE, surgery.duty().id(), surgery.agency(), answer);
+
+    assertThat(spaced(new ReleasedPapers(installation.store(), now.plusSeconds(60)).pack()))
+        .doesNotContain(secret)
+        .contains("withheld", "attendance rose from 61%");
   }
 
   private static Stream<String> typed(Value value) {

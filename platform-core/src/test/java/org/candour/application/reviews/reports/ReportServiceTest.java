@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +22,15 @@ import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.store.PersonRow;
+import org.candour.application.meetings.minutes.MinutesPaper;
+import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PdfChecker;
+import org.candour.document.write.pdf.PdfPrinter;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FamilyEvent;
@@ -39,6 +45,7 @@ import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
@@ -116,6 +123,25 @@ class ReportServiceTest {
         .asString()
         .contains("Sam Reed")
         .doesNotContain("Jo Reed");
+  }
+
+  @Test
+  @Tag("long")
+  void and_the_minutes_of_its_decision_are_accessible_pdfs(TestStore db) throws IOException {
+    ReportFixture at = ReportFixture.on(db);
+    addRelative(at, "Sam Reed", "father");
+    at.signOff();
+    MinutesView minutes =
+        at.casework()
+            .minutes()
+            .view(at.user("manager"), "panel", at.decided().meeting(), Optional.empty())
+            .orElseThrow();
+
+    for (GeneratedPaper paper : List.of(at.paper("manager"), MinutesPaper.of(minutes))) {
+      ByteArrayOutputStream pdf = new ByteArrayOutputStream();
+      new PdfPrinter().print(paper, pdf);
+      assertThat(PdfChecker.findings(pdf.toByteArray())).as(paper.title()).isEmpty();
+    }
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.zip.ZipInputStream;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
@@ -40,10 +41,15 @@ import org.candour.application.common.command.ProtectionCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.sections.SectionGap;
+import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
+import org.candour.application.meetings.minutes.MinutesReader;
+import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.application.records.audittrail.TreeHeadSigner;
 import org.candour.application.records.erasure.ErasureScope;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.DecisionEvent;
@@ -272,6 +278,61 @@ class RestrictedAnswersTest {
     eraseAnswer();
     assertThat(minuted().passages().toString()).contains("the father" + RestrictedContent.LABEL);
     assertThat(minuted().text()).isEqualTo("Noted: " + Value.Erased.MARKER + ".");
+  }
+
+  @Test
+  void is_withheld_from_the_panel_and_notes_in_a_copy_of_confirmed_minutes(TestStore db) {
+    sent(db);
+    String quoted = "She fears the father. It was serious.";
+    done(
+        at.casework()
+            .cases()
+            .execute(
+                at.user("manager"),
+                council.reference(),
+                new CorrectionCommand.Correct(decision(), "reasons", new Value.Text(quoted)),
+                CommandOptions.now()));
+    MinutesService minutes = at.casework().minutes();
+    String meeting = at.decided().meeting();
+    for (MinutesCommand command :
+        List.of(
+            new MinutesCommand.WriteMinutes(minuted().id(), quoted, minuted().versionTag()),
+            new MinutesCommand.SendMinutes(Optional.empty()))) {
+      done(minutes.execute(at.user("manager"), "panel", meeting, command, CommandOptions.now()));
+    }
+    long sent =
+        minutes
+            .view(at.user("manager"), "panel", meeting, Optional.empty())
+            .orElseThrow()
+            .sent()
+            .orElseThrow()
+            .sequence();
+    done(
+        minutes.execute(
+            at.user("director"),
+            "panel",
+            meeting,
+            new MinutesCommand.AnswerMinutes(sent, true, ""),
+            CommandOptions.now()));
+    Supplier<GeneratedPaper> paper =
+        () ->
+            at.casework()
+                .cases()
+                .queries()
+                .read(
+                    at.user("manager"),
+                    request -> new MinutesReader(request).versions("panel", meeting))
+                .map(versions -> MinutesPaper.of(versions.get(versions.size() - 1)))
+                .orElseThrow();
+    assertThat(paper.get().toString()).contains(quoted);
+
+    council.restrict("intelligence");
+
+    assertThat(paper.get().toString()).doesNotContain("fears");
+    assertThat(paper.get().passages())
+        .filteredOn(passage -> passage.toString().contains("It was serious."))
+        .hasExactlyElementsOfTypes(Passage.Panel.class, Passage.Labelled.class)
+        .allMatch(passage -> passage.toString().contains(RestrictedWords.MARKER));
   }
 
   @Test
