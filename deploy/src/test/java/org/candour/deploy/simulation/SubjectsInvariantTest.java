@@ -15,9 +15,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.candour.application.common.command.PublicReferralCommand.PersonChoice.Place;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.meetings.packs.PackView;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.simulation.UnfoldingCase.Arrival;
 import org.candour.deploy.simulation.UnfoldingCase.Setting;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
@@ -45,8 +48,8 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>The report credits each referrer.
  *   <li>Each harmed child and each death has a notice. The report gives its date and, if there are
  *       several notices, the child's name.
- *   <li>Neither the report nor a pack's cover says that Ines is safe, unless it adds that this was
- *       before her death.
+ *   <li>Neither the report nor a pack's summary says that Ines is safe, unless it adds that this
+ *       was before her death.
  *   <li>The case keeps every name and detail that the school gave.
  * </ul>
  *
@@ -167,7 +170,7 @@ class SubjectsInvariantTest {
 
   private static Map<String, String> compare(SeveralSubjects people) throws Exception {
     Map<String, String> expected = observe(people, true);
-    assertThat(expected.get("pack review-1 1 cover"))
+    assertThat(expected.get("case summary"))
         .contains(people.subjects().stream().map(SeveralSubjects.Subject::name).toList());
     for (int first = 1; first < people.subjects().size(); first++) {
       assertSame(
@@ -211,6 +214,18 @@ class SubjectsInvariantTest {
           .of(manager.person(), reference)
           .forEach((name, text) -> seen.put(withoutIds(name, family), withoutIds(text, family)));
       seen.keySet().removeIf(name -> EXCEPTIONS.keySet().stream().anyMatch(name::matches));
+      PackView pack =
+          world
+              .services()
+              .packs()
+              .view(manager, new PackTarget.OfReview(reference, "review-1"), 1)
+              .orElseThrow();
+      List<List<Passage>> summary =
+          pack.parts().stream()
+              .filter(PackView.Part::isSummary)
+              .map(PackView.Part::passages)
+              .toList();
+      seen.put("case summary", withoutIds(summary.toString(), family));
       return seen;
     }
   }
