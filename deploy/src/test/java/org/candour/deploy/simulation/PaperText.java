@@ -13,9 +13,9 @@ final class PaperText {
   private PaperText() {}
 
   static String of(GeneratedPaper paper) {
+    String heading = ("# " + paper.title() + "\n" + paper.styleOrPlain().subtitle()).strip();
     return lines(
-        Stream.concat(
-            paper.addressBlock().stream(), Stream.of("# " + paper.title(), of(paper.passages()))));
+        Stream.concat(paper.addressBlock().stream(), Stream.of(heading, of(paper.passages()))));
   }
 
   static String of(PackCover cover) {

@@ -114,6 +114,8 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
     String note = "";
     if (event instanceof DecisionEvent.DecisionMade made) {
       outcome = formatter.choice(entry, made.review(), made.step(), made.option());
+    } else if (event instanceof DecisionEvent.EndorsementGiven given) {
+      outcome = formatter.choice(entry, given.review(), given.step(), given.outcome());
     } else if (event instanceof DecisionEvent.DisagreementSettled settled) {
       outcome = formatter.choice(entry, settled.review(), settled.step(), settled.option());
       note = "Disagreement settled";
@@ -148,7 +150,10 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
     List<Answer> answers = new ArrayList<>();
     for (int i = 0; i < questions.size(); i++) {
       Value value = entry.event().answers().getOrDefault(questions.get(i).id(), new Value.Erased());
-      if (!(value.open() instanceof Value.Erased) && !formatted.get(i).answer().isBlank()) {
+      if (value.open() instanceof Value.Document document) {
+        // Its checksum is for the audit trail, and means nothing to a member.
+        answers.add(new Answer(questions.get(i), "Version " + document.version()));
+      } else if (!(value.open() instanceof Value.Erased) && !formatted.get(i).answer().isBlank()) {
         answers.add(new Answer(questions.get(i), formatted.get(i).answer()));
       }
     }
