@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.CommandContext;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
 import org.candour.document.write.pdf.TableLayout;
@@ -45,6 +46,10 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
   private record Answer(Field question, String text) {
     boolean isDissent() {
       return question.id().equals(DecisionEvent.DISSENT);
+    }
+
+    boolean isDeparture() {
+      return question.id().equals(CommandContext.WHY);
     }
 
     boolean isPoint() {
@@ -90,7 +95,7 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
     List<Answer> points = answers.stream().filter(Answer::isPoint).toList();
     List<Answer> dissent = answers.stream().filter(Answer::isDissent).toList();
     List<Answer> longer = new ArrayList<>(answers);
-    longer.removeIf(answer -> answer.isPoint() || answer.isDissent());
+    longer.removeIf(answer -> answer.isPoint() || answer.isDissent() || answer.isDeparture());
 
     List<Row> panel = new ArrayList<>(List.of(outcome(known, entry)));
     inquorate.ifPresent(panel::add);
@@ -103,6 +108,9 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
     }
     List<Row> rows = new ArrayList<>(longer.stream().map(Answer::row).toList());
     rows.addAll(votes(entry, dissent));
+    answers.stream()
+        .filter(Answer::isDeparture)
+        .forEach(reason -> rows.add(departure(entry, reason)));
     passages.addAll(ItemPassages.labelled(rows));
     return passages;
   }
@@ -140,6 +148,16 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
                   .collect(Collectors.joining(" "))));
     }
     return new Row(minuted.step(), true, note, passages);
+  }
+
+  /** Says which rules were overridden, and why. */
+  private Row departure(JournalEntry entry, Answer reason) {
+    List<Passage> passages = new ArrayList<>();
+    minuted.view().formatter().flags(entry).stream()
+        .filter(flag -> flag.kind() == EntryFlag.Kind.OVERRIDDEN)
+        .forEach(flag -> passages.add(new Passage.Words(flag.says())));
+    passages.add(new Passage.Words("Reason for not following the procedure: " + reason.text()));
+    return new Row("Procedure", true, "", passages);
   }
 
   /** Leaves out an answer that was erased or never given. */
@@ -191,7 +209,8 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
         && Disagreement.in(entry.event()).filter(Disagreement::hasProposal).isEmpty()) {
       dissent.add(new Passage.Words(Sentence.and(against) + " disagreed."));
     }
-    reasons.forEach(reason -> dissent.add(new Passage.Words(reason.text())));
+    reasons.forEach(
+        reason -> dissent.add(new Passage.Words("Reason for disagreeing: " + reason.text())));
     if (!dissent.isEmpty()) {
       rows.add(new Row("Dissent", true, "", dissent));
     }

@@ -12,7 +12,8 @@ import org.candour.domain.rule.Sentence;
 /** The passages that an item of business and an item about a case have in common. */
 final class ItemPassages {
   /** What an item of business says until it has an outcome, a motion or notes. */
-  static final Passage NO_OUTCOME = new Passage.Words("No outcome was recorded.");
+  static final Passage NO_OUTCOME =
+      new Passage.Labelled(List.of(Row.named("Outcome", new Passage.Words("Not recorded"))));
 
   private static final List<TableLayout.Column> ACTION_COLUMNS =
       List.of(

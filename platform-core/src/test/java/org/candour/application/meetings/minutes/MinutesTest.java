@@ -24,6 +24,7 @@ import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
@@ -42,6 +43,7 @@ import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -193,7 +195,48 @@ class MinutesTest {
             Ballot.NO,
             Map.of(DecisionEvent.DISSENT, new Value.Text("It is too soon.")));
     assertThat(words(new Fixture(decided, decided.at()).seenBy("manager")))
-        .containsSubsequence("It was serious.", "Dissent", "nurse disagreed.", "It is too soon.");
+        .containsSubsequence(
+            "It was serious.",
+            "Dissent",
+            "nurse disagreed.",
+            "Reason for disagreeing: It is too soon.");
+  }
+
+  @Test
+  void keep_the_reason_for_a_departure_apart_from_those_for_the_decision(TestStore db) {
+    CommandOptions departing =
+        new CommandOptions(
+            EntryBasis.ACT,
+            Optional.empty(),
+            Optional.of("We agreed to meet early."),
+            Optional.empty(),
+            Optional.empty());
+    DecidedCase decided = DecidedCase.on(db, departing);
+
+    assertThat(words(new Fixture(decided, decided.at()).seenBy("manager")))
+        .containsSubsequence(
+            "It was serious.",
+            "Procedure",
+            "Reason for not following the procedure: We agreed to meet early.");
+  }
+
+  @Test
+  void keep_the_purpose_of_an_item_apart_from_its_missing_outcome(TestStore db) {
+    Fixture held = Fixture.on(db);
+    done(
+        held.at()
+            .casework()
+            .business()
+            .execute(
+                held.at().user("manager"),
+                "panel",
+                held.decided().meeting(),
+                new BusinessCommand.AddItem(
+                    "Dates", "To agree dates.", Optional.empty(), false, "", Optional.empty()),
+                CommandOptions.now()));
+
+    assertThat(words(held.seenBy("manager")))
+        .containsSubsequence("To agree dates.", "Outcome", "Not recorded");
   }
 
   @Test
