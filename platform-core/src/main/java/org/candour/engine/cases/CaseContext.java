@@ -321,7 +321,7 @@ record CaseContext(
   private void checkReasons(StepStatus step, ValidationResult result) {
     RequiredReasons reasons = new RequiredReasons(step.step(), assessment.facts());
     Optional<Sitting> sitting = sitting(step.step().id());
-    reasons.owed(sitting).forEach(result::addViolation);
+    reasons.check(sitting, result);
     reviewOf(step).stream()
         .flatMap(review -> reasons.owedForUnheard(review, sitting, this::isHeldBy))
         .forEach(

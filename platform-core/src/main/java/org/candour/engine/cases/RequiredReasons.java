@@ -18,20 +18,39 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.ValidationResult;
 
 /** Determines when a step requires a stated reason, given the facts of the case. */
 record RequiredReasons(Step step, Facts facts) {
 
   /** Returns the requirements that apply before it is known how the body will meet. */
   Stream<Reason> requiredBefore() {
-    return owed(Optional.empty());
+    return ofStepAlone()
+        .flatMap(requirement -> owed(requirement, Optional.empty(), Optional.empty()));
   }
 
-  /** Returns the requirements that apply when the step is taken, at a meeting if a body owns it. */
-  Stream<Reason> owed(Optional<Sitting> at) {
+  /** Adds the requirements that apply when the step is taken, at a meeting if a body owns it. */
+  void check(Optional<Sitting> at, ValidationResult result) {
+    for (ReasonRequirement requirement : ofStepAlone().toList()) {
+      owed(requirement, at, Optional.empty())
+          .forEach(
+              reason ->
+                  result.addViolation(
+                      reason, requirement.held().map(this::howHeld).orElse(reason.message())));
+    }
+  }
+
+  /** No form can ask in advance about how people attend, so the flag states what happened. */
+  private String howHeld(MeetingMode mode) {
+    return "“"
+        + step.name()
+        + "” was recorded at a meeting that "
+        + (mode == MeetingMode.REMOTE ? "no member attended in person." : "was held in person.");
+  }
+
+  private Stream<ReasonRequirement> ofStepAlone() {
     return step.guard().reasons().stream()
-        .filter(requirement -> requirement.unlessHeard().isEmpty())
-        .flatMap(requirement -> owed(requirement, at, Optional.empty()));
+        .filter(requirement -> requirement.unlessHeard().isEmpty());
   }
 
   /**

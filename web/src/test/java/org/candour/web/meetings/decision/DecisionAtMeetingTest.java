@@ -281,7 +281,7 @@ class DecisionAtMeetingTest {
   }
 
   @Test
-  void says_in_a_whole_sentence_why_an_online_meeting_needs_a_reason() {
+  void flags_a_decision_made_wholly_online_as_a_fact() {
     Proposal proposal =
         new Proposal(
             List.of(
@@ -300,6 +300,6 @@ class DecisionAtMeetingTest {
 
     assertThat(Engine.validate(kent.caseFile(), proposal).toString())
         .contains(
-            "“Rapid review decision” needs a reason, because no member is attending in person.");
+            "“Rapid review decision” was recorded at a meeting that no member attended in person.");
   }
 }
