@@ -86,9 +86,9 @@ record TaskMailText(
         "Action needed"
             + due().map(day -> " by " + MailDates.brief(day)).orElse("")
             + ": information request",
-        "We need information about a person who may be known to "
+        "We need information from "
             + agency
-            + ". The type of review is “"
+            + " about one or more people who may be known to your service. The type of review is “"
             + review
             + "”. "
             + SECURE_RECORDS

@@ -223,6 +223,7 @@ class MailTest {
     assertEquals(List.of(REQUEST), lines(asked));
     RenderedMail request = asked.get(0);
     assertThat(request.opening().get(0))
+        .contains("one or more people who may be known to your service.")
         .endsWith("secure your records now and send your return by Tuesday 27 January.");
     assertThat(request.link().path()).endsWith("returns", "return");
     assertThat(request.closing().get(0)).endsWith("ring me.");
