@@ -148,10 +148,9 @@ final class PackReview {
     CaseView packed = view.without(RestrictedContent.in(view.history()).since(made));
     return new ReviewPartsBuilder(
             PackReviewSnapshot.of(
-                packed, review, partsHeading(), made, unsafeAddresses(view), subjects))
-        .all(genogram, PackContent.filesInOrder(request, view.id(), packed.history())).stream()
-            .map(part -> part.under(item()))
-            .toList();
+                packed, review, partsHeading(), made, unsafeAddresses(view), subjects),
+            PackContent.filesInOrder(request, view.id(), packed.history()))
+        .all(genogram).stream().map(part -> part.under(item())).toList();
   }
 
   private List<PackSummary> buildSummary() {

@@ -35,8 +35,10 @@ import org.candour.proof.ByteString;
 /**
  * Builds the parts of a pack for one review: the referrals, the returns in alphabetical order,
  * other answers, the genogram, the chronology and the files.
+ *
+ * @param files the case's files that the reader may see
  */
-record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
+record ReviewPartsBuilder(PackReviewSnapshot snapshot, List<FileView> files) {
   private static final String WITHHELD =
       "Part of this return is withheld, because the agency has restricted it.";
 
@@ -44,9 +46,8 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
    * Returns all the parts.
    *
    * @param genogram the family as it was known when the pack was created
-   * @param files the case's files that the reader may see
    */
-  List<PackedPart> all(Optional<Genogram> genogram, List<FileView> files) {
+  List<PackedPart> all(Optional<Genogram> genogram) {
     List<PackedPart> parts = new ArrayList<>();
     answered(Paper.REFERRAL, snapshot.review().type().referral().rule()).forEach(parts::add);
     genogram.map(this::genogram).ifPresent(parts::add);
@@ -322,10 +323,24 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot) {
     }
     Step step = snapshot.review().type().step(source.step()).orElseThrow();
     return UploadedReturn.isFileOnly(sent, step)
-        ? List.of(remark("This return was sent as a file."))
+        ? List.of(remark(sentAsFile(UploadedReturn.of(sent, journal).orElseThrow())))
         : UploadedReturn.unanswered(sent, step).stream()
             .map(field -> Row.asked(field.label(), new Passage.Words(UploadedReturn.NOT_ANSWERED)))
             .toList();
+  }
+
+  /** Names the file only if this copy has it. */
+  private String sentAsFile(ReturnEvent.ReturnUploaded upload) {
+    return files.stream()
+        .flatMap(file -> file(file).stream())
+        .filter(part -> part.file().orElseThrow().sequence() == upload.file())
+        .findFirst()
+        .map(
+            part ->
+                "This return was sent as the file “"
+                    + part.title()
+                    + "”. Page 1 says where to find it.")
+        .orElse("This return was sent as a file.");
   }
 
   /** Whether the agency has restricted any of a return's answers from this copy. */

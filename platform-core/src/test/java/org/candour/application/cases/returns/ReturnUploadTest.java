@@ -212,6 +212,14 @@ class ReturnUploadTest {
   }
 
   @Test
+  void is_named_in_the_pack_if_it_is_only_a_file(TestStore db) throws IOException {
+    Asked asked = Asked.on(db, PathwayFixtures.withCompulsoryNote(false));
+    done(asked.save(asked.uploadLetter("manager")));
+
+    assertThat(asked.pack("manager")).contains("This return was sent as the file “Letter.txt”.");
+  }
+
+  @Test
   void gives_a_letter_a_box_in_the_report_with_its_file(TestStore db) throws IOException {
     ReviewType plain = PathwayFixtures.withCompulsoryNote(false);
     Asked asked =
