@@ -66,6 +66,7 @@ class KentPackTest {
     assertThat(PAGES).hasSize(5);
     assertThat(PAGES.get(0))
         .containsSubsequence(
+            "turn to chair.",
             "To decide Item ",
             "Case summary 2",
             "Referral from",

@@ -1,6 +1,5 @@
 package org.candour.application.meetings;
 
-import org.candour.engine.meetings.MeetingDetails;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,6 +25,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 
@@ -56,11 +56,16 @@ record MeetingRescheduler(
   /** A new format comes with the details, because calendars count those as a revision. */
   private List<JournalEvent> eventsApartFromStart(ScheduleCommand.ChangeMeeting change) {
     MeetingDetails details = new MeetingDetails(change.link(), change.place(), change.minutes());
+    if (!details.place().isBlank() && details.heldAs(change.mode()).place().isEmpty()) {
+      throw RollbackException.refused(Reason.input("place", MeetingDetails.NO_VENUE_ONLINE + "."));
+    }
     JournalEvent set = details.toEvent(status.meeting());
     if (change.mode() != status.mode()) {
       return List.of(new MeetingEvent.MeetingModeChanged(status.meeting(), change.mode()), set);
     }
-    return details.equals(MeetingDetails.of(status.meeting(), journal.entries())) ? List.of() : List.of(set);
+    return details.equals(MeetingDetails.of(status.meeting(), journal.entries()))
+        ? List.of()
+        : List.of(set);
   }
 
   private BodyFile bodyFileOf(PartnershipData.StoredJournal entries) {

@@ -96,15 +96,20 @@ public record MeetingView(
 
   /** Whether the viewer may change the format, venue, length and joining link. */
   public boolean canSetDetails() {
-    return permissions.canManage() && !caller.scrutineer() && !caller.closed() && !status.cancelled();
+    return permissions.canManage()
+        && !caller.scrutineer()
+        && !caller.closed()
+        && !status.cancelled();
   }
 
   /** Whether the viewer is offered this move, which they are until the meeting is under way. */
   public boolean canMove(String item, AgendaOrder.Direction direction, Instant now) {
-    return caller.inBusinessUnit()
-        && canSendPack()
-        && !(hasBegun(now) && status.attended())
-        && order.move(status.meeting(), item, direction).isPresent();
+    return ordersAgenda(now) && order.move(status.meeting(), item, direction).isPresent();
+  }
+
+  /** Whether the caller may order the agenda, apart from any items whose numbers are fixed. */
+  public boolean ordersAgenda(Instant now) {
+    return caller.inBusinessUnit() && canSendPack() && !(hasBegun(now) && status.attended());
   }
 
   public boolean canDeclareForOthers() {

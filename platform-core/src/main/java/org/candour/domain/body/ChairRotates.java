@@ -53,6 +53,13 @@ public record ChairRotates(
         .withMayStay(mayStay(day, current));
   }
 
+  /** Says whose turn it is on a day, without explaining the rotation. */
+  public String whoseTurn(LocalDate day, Register register) {
+    return "It is "
+        + register.possessive(turnsStartingAt(turnIndexOn(day)).get(0))
+        + " turn to chair.";
+  }
+
   private String explain(ChairTurn due, ChairTurn current, Register register) {
     String turn =
         "The chair rotates between "

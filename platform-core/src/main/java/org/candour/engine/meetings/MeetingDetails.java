@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.JournalEntry;
@@ -26,6 +27,10 @@ public record MeetingDetails(String link, String place, Optional<Integer> minute
 
   /** The length that calendars show when none was given. */
   public static final int DEFAULT_MINUTES = 60;
+
+  /** Refuses a venue that nobody would be given. */
+  public static final String NO_VENUE_ONLINE =
+      "An online meeting has no venue. Clear the venue, or change the format to in person";
 
   /** Returns the latest details in a body's journal. */
   public static MeetingDetails of(String meeting, List<JournalEntry> journal) {
@@ -54,6 +59,14 @@ public record MeetingDetails(String link, String place, Optional<Integer> minute
 
   private static Value answer(Map<String, Value> answers, String key) {
     return answers.getOrDefault(key, new Value.NotKnown()).open();
+  }
+
+  /**
+   * Returns the details that people are given. An online meeting has no venue, whatever is stored.
+   * One in person keeps its link, because people may join it online.
+   */
+  public MeetingDetails heldAs(MeetingMode mode) {
+    return mode == MeetingMode.REMOTE ? new MeetingDetails(link, "", minutes) : this;
   }
 
   public MeetingDetails withLink(String other) {

@@ -86,6 +86,12 @@ public enum FlashMessage {
       "The pack has been sent, but members without an email address were not emailed. Tell them that it is ready."),
   PACK_NOT_EMAILED(
       "The pack is marked as sent, but no emails went out. Tell the members that it is ready."),
+  LATE_PAPERS_SENT(
+      "The late papers have been sent. Members will get an email with a link to them."),
+  LATE_PAPERS_SENT_TO_SOME(
+      "The late papers have been sent, but members without an email address were not emailed. Tell them that the papers are ready."),
+  LATE_PAPERS_NOT_EMAILED(
+      "The late papers are marked as sent, but no emails went out. Tell the members that they are ready."),
   RESCHEDULED("The meeting has been rescheduled."),
   CANCELLED("The meeting has been cancelled."),
   BOOKED("The meeting has been booked. The case is on the agenda."),

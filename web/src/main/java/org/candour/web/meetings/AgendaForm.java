@@ -97,6 +97,7 @@ record AgendaForm(
             meeting(),
             MeetingControls.STARTS.onlyIf(this::isNewMeeting),
             MeetingControls.PLACE.onlyIf(this::isNewMeeting),
+            MeetingControls.NO_VENUE_ONLINE.onlyIf(this::isNewMeeting),
             MeetingControls.LINK.onlyIf(this::isNewMeeting))
         .eachRefusal(AgendaForm::toFieldError);
   }

@@ -1,16 +1,16 @@
 package org.candour.web.meetings;
 
-import org.candour.web.common.form.FormPrefill;
-import org.candour.application.common.command.ScheduleCommand;
-import org.candour.engine.meetings.MeetingDetails;
-import org.candour.domain.body.MeetingMode;
-import org.candour.web.common.form.FormData;
-import org.candour.web.common.form.FormView;
-import java.util.function.Function;
 import java.util.List;
+import java.util.function.Function;
+import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
+import org.candour.domain.body.MeetingMode;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPrefill;
+import org.candour.web.common.form.FormView;
 
 /** The forms that change and cancel a meeting. */
 public record MeetingChangeForm(MeetingView view) {
@@ -25,19 +25,31 @@ public record MeetingChangeForm(MeetingView view) {
    * @param held whether it has been held, so that it can no longer be moved or cancelled
    */
   public record View(
-      String meeting, String address, List<String> items, MeetingDateWarnings proposed, boolean held, MeetingDetailsFields details) {}
+      String meeting,
+      String address,
+      List<String> items,
+      MeetingDateWarnings proposed,
+      boolean held,
+      MeetingDetailsFields details) {}
 
   public FormFlow change(MeetingDateWarnings warnings) {
     return flow("meetings/change.vm", "Change the meeting", warnings)
         .editing(stored())
-        .controls(MeetingControls.STARTS.onlyIf(this::changesStart), MeetingControls.MODE, MeetingControls.PLACE, MeetingControls.LINK)
+        .controls(
+            MeetingControls.STARTS.onlyIf(this::changesStart),
+            MeetingControls.MODE,
+            MeetingControls.PLACE,
+            MeetingControls.NO_VENUE_ONLINE,
+            MeetingControls.LINK)
         .refusalAt("startsAt", "starts");
   }
 
   private FormData stored() {
     FormData start = view.permissions().canChange() ? start() : FormData.empty();
     return MeetingDetailsFields.with(start, view.details())
-        .with(MeetingControls.MODE.name(), view.status().mode() == MeetingMode.REMOTE ? "remote" : "room");
+        .with(
+            MeetingControls.MODE.name(),
+            view.status().mode() == MeetingMode.REMOTE ? "remote" : "room");
   }
 
   private FormData start() {
@@ -55,11 +67,18 @@ public record MeetingChangeForm(MeetingView view) {
     MeetingDetails details = MeetingDetailsFields.read(data, view.details());
     return new ScheduleCommand.ChangeMeeting(
         changesStart(data) ? MeetingControls.STARTS.get(data) : view.status().startsAt(),
-        MeetingControls.MODE.find(data).isPresent() ? MeetingControls.mode(data) : view.status().mode(),
+        MeetingControls.MODE.find(data).isPresent()
+            ? MeetingControls.mode(data)
+            : view.status().mode(),
         details.link(),
         details.place(),
         // The form shows the default length if none was given, which is no change.
-        details.minutes().filter(minutes -> minutes != MeetingDetails.DEFAULT_MINUTES || view.details().minutes().isPresent()));
+        details
+            .minutes()
+            .filter(
+                minutes ->
+                    minutes != MeetingDetails.DEFAULT_MINUTES
+                        || view.details().minutes().isPresent()));
   }
 
   public FormFlow cancel() {
@@ -74,8 +93,16 @@ public record MeetingChangeForm(MeetingView view) {
             .flatMap(item -> view.label(item).stream())
             .map(label -> label.title() + ": " + label.stepName())
             .toList();
-    Function<FormView, Object> model = form -> new View(MeetingPage.title(view), MeetingPage.address(view), undecided, warnings, !view.permissions().canChange(), MeetingDetailsFields.of(form.data(), view.details()));
-// Neither page asks when it happened, so a refusal about that has no control.
+    Function<FormView, Object> model =
+        form ->
+            new View(
+                MeetingPage.title(view),
+                MeetingPage.address(view),
+                undecided,
+                warnings,
+                !view.permissions().canChange(),
+                MeetingDetailsFields.of(form.data(), view.details()));
+    // Neither page asks when it happened, so a refusal about that has no control.
     return FormFlow.of(template, MeetingPage.subpage(view.caller(), view, title), model)
         .acceptingPastEvent()
         .refusalAt("happened", "");

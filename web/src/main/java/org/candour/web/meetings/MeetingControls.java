@@ -6,6 +6,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.meetings.JoiningLink;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 
@@ -24,6 +25,13 @@ public final class MeetingControls {
           .check(
               place -> place.length() <= FieldKind.LONGEST_TEXT,
               "The venue must be 200 characters or fewer");
+
+  /** Checked before a meeting is booked, because its venue is saved afterwards. */
+  static final Control<String> NO_VENUE_ONLINE =
+      Control.text(PLACE.name())
+          .check(String::isEmpty, MeetingDetails.NO_VENUE_ONLINE)
+          .onlyIf(data -> mode(data) == MeetingMode.REMOTE);
+
   public static final Control<String> LINK =
       Control.text("link").check(JoiningLink::isValid, JoiningLink.ASKS);
 

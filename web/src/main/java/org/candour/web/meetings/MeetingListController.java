@@ -99,6 +99,7 @@ public class MeetingListController extends AbstractPageController {
             MeetingControls.STARTS,
             MeetingControls.MODE,
             MeetingControls.PLACE,
+            MeetingControls.NO_VENUE_ONLINE,
             MeetingControls.LINK)
         .refusalAt("startsAt", "starts");
   }

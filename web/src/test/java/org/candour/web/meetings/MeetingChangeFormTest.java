@@ -57,16 +57,23 @@ class MeetingChangeFormTest {
             .with("starts-year", "2031")
             .with("mode", "remote")
             .with("link", "")
-            .with("place", "Room 2")
             .with("minutes", "90");
     assertThat(form.command(edited))
         .isEqualTo(
             new ScheduleCommand.ChangeMeeting(
-                MeetingControls.STARTS.get(edited),
-                MeetingMode.REMOTE,
-                "",
-                "Room 2",
-                Optional.of(90)));
+                MeetingControls.STARTS.get(edited), MeetingMode.REMOTE, "", "", Optional.of(90)));
+  }
+
+  @Test
+  void refuses_a_venue_only_for_a_meeting_that_is_online_only() {
+    MeetingChangeForm form = new MeetingChangeForm(view);
+    FormData inRoom = asShown(form).with("place", "Room 2");
+
+    assertThat(form.change(MeetingDateWarnings.NONE).errors(inRoom)).isEmpty();
+    assertThat(form.change(MeetingDateWarnings.NONE).errors(inRoom.with("mode", "remote")))
+        .singleElement()
+        .asString()
+        .contains("Clear the venue");
   }
 
   @Test

@@ -1,11 +1,11 @@
 package org.candour.web.meetings;
 
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,16 +62,36 @@ class MeetingPageFactoryTest {
   @Test
   void offer_to_move_an_item_until_the_meeting_is_under_way() {
     CasePageFixture scenes = CasePageFixture.rapidReview();
-    MeetingView view = RecordCopy.with(scenes.meeting(scenes.advance().decidedByBodies().get(0)), "order", MeetingViewFixture.order(List.of("i0", "i1")));
+    MeetingView view =
+        RecordCopy.with(
+            scenes.meeting(scenes.advance().decidedByBodies().get(0)),
+            "order",
+            MeetingViewFixture.order(List.of("i0", "i1")));
     Instant start = view.status().startsAt().start();
 
-    Document before = Jsoup.parse(MeetingPages.html(scenes, view, start.minusSeconds(1), FormData.empty()));
+    Document before =
+        Jsoup.parse(MeetingPages.html(scenes, view, start.minusSeconds(1), FormData.empty()));
 
     assertThat(before.select("li#agenda-i1[tabindex=-1] button[form=agenda-order]"))
         .singleElement()
         .satisfies(button -> assertThat(button.text()).startsWith("Move up: 2. "));
     assertThat(before.select("form#agenda-order[action$=/order]")).hasSize(1);
-    assertThat(MeetingPages.html(scenes, view, start, FormData.empty())).doesNotContain("agenda-order");
+    assertThat(MeetingPages.html(scenes, view, start, FormData.empty()))
+        .doesNotContain("agenda-order");
+  }
+
+  @Test
+  void say_why_items_cannot_be_moved_once_the_pack_is_sent() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    MeetingView view = scenes.meeting(scenes.advance().decidedByBodies().get(0));
+    MeetingView sent =
+        RecordCopy.with(view, "order", RecordCopy.with(view.order(), "fixed", Map.of("i1", "1")));
+    Instant before = view.status().startsAt().start().minusSeconds(1);
+
+    assertThat(MeetingPages.html(scenes, sent, before, FormData.empty()))
+        .contains("cannot be moved");
+    assertThat(MeetingPages.html(scenes, view, before, FormData.empty()))
+        .doesNotContain("cannot be moved");
   }
 
   @Test

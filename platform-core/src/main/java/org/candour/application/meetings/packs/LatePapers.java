@@ -3,8 +3,6 @@ package org.candour.application.meetings.packs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.time.EventTime;
@@ -40,7 +38,7 @@ public record LatePapers(RequestContext request) {
                         meeting ->
                             !meeting.status().cancelled() && request.now().isBefore(end(meeting)))
                     .filter(
-                        meeting -> hasUnsent(PackPreparer.of(request, target, content), meeting)))
+                        meeting -> !PackPreparer.of(request, target, content).unsent().isEmpty()))
         .map(MeetingView::status);
   }
 
@@ -49,16 +47,5 @@ public record LatePapers(RequestContext request) {
     return starts.dayOnly()
         ? LondonTime.endOf(starts.day())
         : meeting.details().end(starts.start());
-  }
-
-  /** Once a case is decided, what is recorded in it is no paper for that meeting. */
-  private static boolean hasUnsent(PackPreparer preparer, MeetingView meeting) {
-    Set<String> undecided =
-        meeting.status().items().stream()
-            .filter(item -> item.concluded().isEmpty())
-            .map(MeetingStatus.ItemStanding::caseId)
-            .collect(Collectors.toSet());
-    return preparer.unsent().stream()
-        .anyMatch(part -> part.caseId().isEmpty() || undecided.contains(part.caseId()));
   }
 }

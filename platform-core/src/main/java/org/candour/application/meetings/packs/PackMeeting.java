@@ -1,8 +1,5 @@
 package org.candour.application.meetings.packs;
 
-import org.candour.domain.body.MeetingMode;
-
-
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.TextStyle;
@@ -26,7 +23,12 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
 import org.candour.domain.body.ChairNotSet;
+import org.candour.domain.body.ChairRotates;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.Register;
 import org.candour.domain.body.Seat;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
@@ -44,6 +46,7 @@ import org.candour.engine.text.NameComparator;
  *
  * @param arrangements the rows for its time, place and chair
  * @param invited a row for each agency; empty for a reader who attends for one item only
+ * @param decided the ids of the cases whose items had all been concluded
  */
 record PackMeeting(
     String group,
@@ -51,7 +54,8 @@ record PackMeeting(
     List<Row> arrangements,
     List<Item> items,
     List<Row> invited,
-    String weekday) {
+    String weekday,
+    List<String> decided) {
 
   /**
    * One item of the agenda.
@@ -105,7 +109,30 @@ record PackMeeting(
         arrangements,
         items,
         business.isPresent() ? invited(request, view, then, names) : List.of(),
-        day.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.UK));
+        day.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.UK),
+        decided(view, made));
+  }
+
+  private static List<String> decided(MeetingView view, Instant made) {
+    MeetingStatus meeting = view.status();
+    Set<String> concluded =
+        view.history().stream()
+            .filter(entry -> !entry.metadata().recorded().isAfter(made))
+            .flatMap(
+                entry ->
+                    entry.event() instanceof AgendaEvent.ItemConcluded event
+                        ? Stream.of(event.item())
+                        : Stream.<String>empty())
+            .collect(Collectors.toSet());
+    Set<String> open =
+        meeting.items().stream()
+            .filter(item -> item.concluded().isEmpty() || !concluded.contains(item.item()))
+            .map(MeetingStatus.ItemStanding::caseId)
+            .collect(Collectors.toSet());
+    return meeting.items().stream()
+        .map(MeetingStatus.ItemStanding::caseId)
+        .filter(id -> !open.contains(id))
+        .toList();
   }
 
   private static boolean wasRaisedBy(AgendaLine.OfBusiness line, Instant made) {
@@ -132,7 +159,7 @@ record PackMeeting(
         name + ": " + step,
         "For decision",
         inSentence,
-        step + " on " + inSentence);
+        step + " for " + inSentence);
   }
 
   private static Item ofBusiness(AgendaLine.OfBusiness line, BusinessView business) {
@@ -144,7 +171,7 @@ record PackMeeting(
   }
 
   private static Row timeAndPlace(MeetingView view) {
-    MeetingDetails details = view.details();
+    MeetingDetails details = view.details().heldAs(view.status().mode());
     List<String> words = new ArrayList<>();
     if (view.status().startsAt() instanceof AtInstant at) {
       String until =
@@ -154,7 +181,11 @@ record PackMeeting(
       words.add(LondonTime.formatTime(at.start()) + until);
     }
     String online = details.place().isEmpty() ? "online" : " and online";
-    String place = details.place() + (details.link().isEmpty() && view.status().mode() != MeetingMode.REMOTE ? "" : online);
+    String place =
+        details.place()
+            + (details.link().isEmpty() && view.status().mode() != MeetingMode.REMOTE
+                ? ""
+                : online);
     String label = place.isEmpty() ? "Time" : words.isEmpty() ? "Place" : "Time and place";
     if (!place.isEmpty()) {
       words.add(place);
@@ -179,8 +210,19 @@ record PackMeeting(
             .isPresent();
     return then.items().stream()
         .filter(item -> !unset)
-        .map(item -> item.designatedChair().map(name).orElse(Sentence.capitalise(item.chair())))
+        .map(item -> item.designatedChair().map(name).orElse(inBrief(item.chair(), view, then)))
         .distinct();
+  }
+
+  /** A rotation that takes its usual course needs no explanation. */
+  private static String inBrief(String explanation, MeetingView view, MeetingStatus then) {
+    LocalDate day = then.startsAt().day();
+    Register register = view.framework().register();
+    return view.framework().body(then.body()).map(body -> body.chair()).orElse(null)
+                instanceof ChairRotates rotation
+            && rotation.chair(Facts.none(), day, register).message().equals(explanation)
+        ? rotation.whoseTurn(day, register)
+        : Sentence.capitalise(explanation);
   }
 
   private static List<Row> invited(
@@ -196,7 +238,7 @@ record PackMeeting(
             .collect(Collectors.toSet());
     Map<String, List<String>> groups = new TreeMap<>(NameComparator.UK);
     List<String> advisers = new ArrayList<>();
-List<String> others = new ArrayList<>();
+    List<String> others = new ArrayList<>();
     for (Invitees.Invitee invitee : new Invitees(bodyFile, then).all()) {
       Optional<String> agency =
           data.appointments().agenciesOf(invitee.person(), then.startsAt().day()).stream()
@@ -206,15 +248,18 @@ List<String> others = new ArrayList<>();
               .filter(found -> !advisory.containsAll(invitee.seats()));
       agency
           .map(found -> groups.computeIfAbsent(found, key -> new ArrayList<>()))
-          .orElse(!invitee.seats().isEmpty() && advisory.containsAll(invitee.seats()) ? advisers : others)
+          .orElse(
+              !invitee.seats().isEmpty() && advisory.containsAll(invitee.seats())
+                  ? advisers
+                  : others)
           .add(PersonNames.nameOf(names, invitee.person()));
     }
     List<Row> rows = new ArrayList<>();
     groups.forEach((agency, people) -> rows.add(people(agency, people)));
     if (!advisers.isEmpty()) {
-rows.add(people("Advisers", advisers));
-}
-if (!others.isEmpty()) {
+      rows.add(people("Advisers", advisers));
+    }
+    if (!others.isEmpty()) {
       rows.add(people("Others", others));
     }
     return rows;

@@ -33,10 +33,21 @@ record PackPreparer(
     return of(request, target, content);
   }
 
-  /** Returns the parts that are not yet in any of the given packs. */
+  /**
+   * Returns the parts that are not yet in any of the given packs. Once a meeting has decided a
+   * case, nothing in it is a late paper.
+   */
   static List<PackedPart> newParts(PackContent content, List<PackRow> packs) {
     Set<String> known = packs.stream().flatMap(PackRow::keys).collect(Collectors.toSet());
-    return content.parts().stream().filter(part -> part.isNewAfter(known)).toList();
+    List<String> decided =
+        content
+            .meeting()
+            .filter(meeting -> !known.isEmpty())
+            .map(PackMeeting::decided)
+            .orElse(List.of());
+    return content.parts().stream()
+        .filter(part -> part.isNewAfter(known) && !decided.contains(part.caseId()))
+        .toList();
   }
 
   /** Returns the parts that the next pack to be sent will hold. */

@@ -176,7 +176,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
                     status.bodyName(),
                     revision.isRemoval()
                         ? MeetingDetails.NONE
-                        : MeetingDetails.of(meeting, journal.entries())));
+                        : MeetingDetails.of(meeting, journal.entries()).heldAs(status.mode())));
   }
 
   private static boolean isCurrent(InvitationRevision revision, List<OutboxRow> own) {

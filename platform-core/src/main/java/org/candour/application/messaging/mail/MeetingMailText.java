@@ -70,6 +70,7 @@ final class MeetingMailText {
             + ", "
             + MailDates.brief(meeting.startsAt()),
         (late ? "There are late papers for " : "The papers are ready for ")
+            + "the meeting on "
             + MailDates.full(meeting.startsAt())
             + ", "
             + place(meeting.mode())

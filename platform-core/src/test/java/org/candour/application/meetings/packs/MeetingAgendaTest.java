@@ -16,6 +16,7 @@ import org.candour.application.CaseworkFixture;
 import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
@@ -35,7 +36,11 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.work.home.ListedTask;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.quorum.vote.Ballot;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Northshire;
 import org.candour.engine.meetings.AgendaOrder;
@@ -301,6 +306,73 @@ class MeetingAgendaTest {
                 .toString())
         .contains("Room 2")
         .doesNotContainIgnoringCase("online");
+  }
+
+  @Test
+  void that_is_online_only_sends_nobody_to_a_room(TestStore db) {
+    Fixture at = new Fixture(db);
+    String link = "https://video.example/1";
+    done(
+        at.onMeeting(
+            "manager", new ScheduleCommand.SetMeetingDetails(link, "Room 2", Optional.empty())));
+    done(at.packs.make(at.manager, new PackTarget.OfMeeting("panel", at.meeting)));
+    at.build();
+
+    RenderedMail mail = at.emails(MailKind.MEETING).get(0);
+    assertThat(mail.invitation().orElseThrow().details())
+        .isEqualTo(MeetingDetails.NONE.withLink(link));
+    assertThat(mail.opening().toString()).contains("The joining link is").doesNotContain("venue");
+    assertThat(
+            at.packs
+                .view(at.manager, new PackTarget.OfMeeting("panel", at.meeting), 1)
+                .orElseThrow()
+                .cover()
+                .toString())
+        .contains("10am, online", "for case " + at.reference)
+        .doesNotContain("Room 2");
+    assertThat(
+            at.onMeeting(
+                "manager",
+                new ScheduleCommand.ChangeMeeting(
+                    new AtInstant(PanelFixture.TEN),
+                    MeetingMode.REMOTE,
+                    link,
+                    "Room 3",
+                    Optional.empty())))
+        .isInstanceOf(Outcome.Refused.class);
+  }
+
+  @Test
+  void has_no_late_papers_for_a_case_that_it_has_decided(TestStore db) {
+    Fixture at = new Fixture(db);
+    at.onCase("manager", at.reference, Commands.doStep("request"));
+    at.onCase("manager", at.reference, Commands.nameAgencies("police"));
+    at.sendAndBuild();
+    assertThat(at.emails(MailKind.PAPERS).get(0).opening().toString())
+        .contains("The papers are ready for the meeting on Monday 19 January");
+    at.onCase("officer", at.reference, Commands.sendReturn("police", "Seen twice."));
+    PackTarget.OfMeeting target = new PackTarget.OfMeeting("panel", at.meeting);
+    assertThat(at.packs.dispatch(at.manager, target).orElseThrow().contents().papers())
+        .isNotEmpty();
+
+    at.now = PanelFixture.TEN.plusSeconds(60);
+    List.of("director", "inspector", "nurse")
+        .forEach(member -> at.panel.minutes(0).arrive(at.meeting, member));
+    done(at.onMeeting("manager", new AttendanceCommand.TakeChair(new PersonId("director"))));
+    done(
+        at.onMeeting(
+            "manager",
+            new AgendaCommand.DecideItem(
+                at.caseItem,
+                "review",
+                Map.of("reasons", new Value.Text("It was serious.")),
+                List.of(
+                    new Vote(new PersonId("director"), "for-council", Ballot.AYE),
+                    new Vote(new PersonId("inspector"), "for-police", Ballot.AYE),
+                    new Vote(new PersonId("nurse"), "for-icb", Ballot.AYE)),
+                Optional.empty())));
+
+    assertThat(at.packs.dispatch(at.manager, target).orElseThrow().contents().papers()).isEmpty();
   }
 
   @Test

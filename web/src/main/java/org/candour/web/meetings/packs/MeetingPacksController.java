@@ -74,7 +74,7 @@ public class MeetingPacksController extends AbstractPacksController {
                     formData,
                     options -> packs.send(user(), target(), command, options),
                     sent -> {
-                      SendPackPanel panel = sendPanel(sent, FormView.empty());
+                      SendPackPanel panel = sendPanel(dispatch, FormView.empty());
                       return PageResponses.redirectTo(panel.meetingUrl(), panel.confirmation());
                     }));
   }

@@ -115,8 +115,11 @@ public record SendPackPanel(
   /** Returns the message that says truthfully who was emailed. */
   FlashMessage confirmation() {
     if (emailed.isEmpty()) {
-      return FlashMessage.PACK_NOT_EMAILED;
+      return late ? FlashMessage.LATE_PAPERS_NOT_EMAILED : FlashMessage.PACK_NOT_EMAILED;
     }
-    return notEmailed.isEmpty() ? FlashMessage.PACK_SENT : FlashMessage.PACK_SENT_TO_SOME;
+    if (notEmailed.isEmpty()) {
+      return late ? FlashMessage.LATE_PAPERS_SENT : FlashMessage.PACK_SENT;
+    }
+    return late ? FlashMessage.LATE_PAPERS_SENT_TO_SOME : FlashMessage.PACK_SENT_TO_SOME;
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.web.meetings.sitting;
 
-import org.candour.engine.meetings.AgendaOrder.Direction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +20,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.AgendaOrder.Direction;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.access.DeclarationLinks;
@@ -96,7 +96,7 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
 
   private String where(MeetingDetails details) {
     if (view().status().mode() == MeetingMode.REMOTE) {
-      return details.place().isEmpty() ? "Online only" : "Online only: " + details.place();
+      return "Online only";
     }
     return (details.place().isEmpty() ? "In person" : details.place())
         + (details.link().isEmpty() ? "" : " and online");
@@ -106,7 +106,10 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
     Optional<BusinessView> business = screen.business();
     return new SittingPage.Agenda(
         screen.agenda().stream().filter(AgendaEntry::isListed).toList(),
-        screen.agenda().stream().filter(entry -> !entry.isListed()).toList(), movable(Direction.UP), movable(Direction.DOWN),
+        screen.agenda().stream().filter(entry -> !entry.isListed()).toList(),
+        movable(Direction.UP),
+        movable(Direction.DOWN),
+        view().ordersAgenda(screen.now()) && !view().order().fixed().isEmpty(),
         business.map(BusinessView::hidden).orElse(0),
         business.isPresent()
             ? List.of()
@@ -115,7 +118,10 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
   }
 
   private List<String> movable(Direction direction) {
-    return screen.agenda().stream().map(AgendaEntry::id).filter(item -> view().canMove(item, direction, screen.now())).toList();
+    return screen.agenda().stream()
+        .map(AgendaEntry::id)
+        .filter(item -> view().canMove(item, direction, screen.now()))
+        .toList();
   }
 
   private List<Option> mayWithdraw(Optional<CaseItemPanel> inCase) {
@@ -136,7 +142,10 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
       links.add(Link.to("Minutes", address + "/minutes"));
     }
     if (view().permissions().canChange()) {
-      links.add(Link.to("Change or cancel", address + "/move")); } else if (view().canSetDetails()) { links.add(Link.to("Change the details", address + "/move")); }
+      links.add(Link.to("Change or cancel", address + "/move"));
+    } else if (view().canSetDetails()) {
+      links.add(Link.to("Change the details", address + "/move"));
+    }
     return links;
   }
 

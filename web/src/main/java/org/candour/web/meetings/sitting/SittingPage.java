@@ -66,13 +66,17 @@ public record SittingPage(
    * What the meeting takes.
    *
    * @param canMoveUp the ids of the items that the user may move up
+   * @param fixedByPack whether a sent pack is what stops the user from moving items
    * @param hidden the number of items that the user cannot see
    * @param standing the framework's standing items, for a user who does not see ordinary business
    * @param addUrl where to add an item; empty if the user may not
    */
   public record Agenda(
       List<AgendaEntry> entries,
-      List<AgendaEntry> removed, List<String> canMoveUp, List<String> canMoveDown,
+      List<AgendaEntry> removed,
+      List<String> canMoveUp,
+      List<String> canMoveDown,
+      boolean fixedByPack,
       int hidden,
       List<String> standing,
       String addUrl) {}

@@ -21,6 +21,24 @@ class SendPackPanelTest {
       dudley.meeting((Step.Decision) dudley.type.step("rapid-review").orElseThrow());
 
   @Test
+  void confirms_late_papers_as_late_papers() {
+    PackDispatch late =
+        new PackDispatch(
+            meeting,
+            PackStatus.NONE,
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            1,
+            new PackDispatch.Contents(
+                2, List.of(new PackDispatch.Paper("", "A return")), List.of(), false));
+
+    assertThat(SendPackPanel.of(late, false, FormView.empty()).confirmation().name())
+        .isEqualTo("LATE_PAPERS_NOT_EMAILED");
+  }
+
+  @Test
   void names_a_missing_return_and_asks_only_what_the_pack_does_not_show() {
     PackDispatch dispatch =
         new PackDispatch(
@@ -54,7 +72,7 @@ class SendPackPanelTest {
                 true,
                 false,
                 "",
-List.of(),
+                List.of(),
                 List.of(SendPackPanel.of(dispatch, false, FormView.empty()))));
 
     assertThat(page)
