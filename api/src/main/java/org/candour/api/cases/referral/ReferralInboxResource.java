@@ -166,7 +166,8 @@ public class ReferralInboxResource extends AbstractResource {
   private static PublicReferralCommand.OnReferral accept(String referral, JsonRequest json) {
     return new PublicReferralCommand.AcceptReferral(
         referral,
-        json.flag("unlisted") ? Optional.of(Appointment.NO_AGENCY) : json.optionalText("agency"));
+        json.flag("unlisted") ? Optional.of(Appointment.NO_AGENCY) : json.optionalText("agency"),
+        json.optionalText("type"));
   }
 
   private static PublicReferralCommand.OnReferral erase(String referral, JsonRequest json) {

@@ -133,7 +133,7 @@ final class PublicReferralHandler {
     } else if (command instanceof PublicReferralCommand.AcceptAsLedElsewhere elsewhere) {
       caseId = transfer.toCaseLedElsewhere(cases, elsewhere);
     } else {
-      caseId = transfer.toNewCase(cases, ((PublicReferralCommand.AcceptReferral) command).agency());
+      caseId = transfer.toNewCase(cases, (PublicReferralCommand.AcceptReferral) command);
     }
     context.data().savedTexts().discard();
     PublicReferralRow row = view.item().row();

@@ -49,18 +49,27 @@ import org.candour.engine.validation.Ruling;
 /** Moves the answers and files of an accepted public referral into a case. */
 record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentReferral sent) {
   /** Opens a case as of the time of receipt, under that day's policy, and returns its id. */
-  String toNewCase(CaseService cases, Optional<String> confirmedAgency) {
+  String toNewCase(CaseService cases, PublicReferralCommand.AcceptReferral command) {
     AtInstant received = new AtInstant(item.row().received());
     Framework framework = context.data().history().on(received.day()).orElseThrow();
+    Optional<String> other = command.type().filter(id -> !id.equals(item.row().type()));
+    if (other.isPresent()
+        && framework.caseTypes().stream()
+            .noneMatch(found -> found.id().equals(other.get()) && !found.isLedElsewhere())) {
+      throw RollbackException.refused(
+          Reason.input(
+              "type",
+              "Select one of your own types of review that was in the policy when the referral arrived."));
+    }
     ReviewType type =
         framework
-            .pathway(item.row().type())
+            .pathway(other.orElse(item.row().type()))
             .orElseThrow(
                 RollbackException.refusal(
                     Reason.integrity("type", "The policy no longer has this type of review.")
                         .withRemedy(
                             "Refer the case yourself, with the date of receipt, and add this referral to it.")));
-    String agency = confirmedAgency.orElse(sent.referral().agency());
+    String agency = command.agency().orElse(sent.referral().agency());
     Optional<Reason> notPermitted = new PublicReferralRules(framework).refusal(type, agency);
     if (notPermitted.isPresent()) {
       throw RollbackException.refused(
@@ -74,9 +83,7 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
     requireEffective(atReceipt, referral);
     String reference = cases.create(atReceipt, referral).key();
     String note =
-        framework.version() == item.row().framework()
-            ? origin()
-            : origin() + ReferralNote.AS_SENT + answers();
+        isSameForm(framework, type) ? origin() : origin() + ReferralNote.AS_SENT + answers();
     return new ReferralTransfer(listed.context(), item, sent)
         .addWithFiles(request.open(reference).orElseThrow(), notes(note));
   }
@@ -226,14 +233,14 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
   }
 
   /**
-   * Fits the answers to a version that may have replaced the form's own: what it no longer takes is
+   * Fits the answers to another type or version than the form's own: what it no longer takes is
    * left out, and what it newly requires is not known.
    */
   private ReferralCommand.Refer fitted(Framework framework, ReviewType type, String agency) {
     ReferralCommand.Refer original = sent.referral();
     Map<String, Value> facts = new HashMap<>(original.facts());
     Map<String, Value> answers = new HashMap<>(original.answers());
-    if (framework.version() != item.row().framework()) {
+    if (!isSameForm(framework, type)) {
       List<PathwayQuestion> questions = type.referral().questions();
       retainValid(facts, framework.facts().values());
       retainValid(
@@ -248,6 +255,10 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
       answers.putIfAbsent(Referrer.ORGANISATION, new Value.Text("Not confirmed"));
     }
     return new ReferralCommand.Refer(type.id(), agency, facts, answers, original.family());
+  }
+
+  private boolean isSameForm(Framework framework, ReviewType type) {
+    return framework.version() == item.row().framework() && type.id().equals(item.row().type());
   }
 
   static void retainValid(Map<String, Value> values, Collection<Field> fields) {

@@ -34,10 +34,17 @@ public sealed interface PublicReferralCommand extends Command {
    *
    * @param agency replaces the agency that the referrer gave; an empty string for an unlisted
    *     organisation
+   * @param type replaces the type of review that the referrer chose
    */
   @Stored("AcceptReferral")
   @CommandLabel("Accept a public referral")
-  record AcceptReferral(String referral, Optional<String> agency) implements OnReferral {}
+  record AcceptReferral(String referral, Optional<String> agency, Optional<String> type)
+      implements OnReferral {
+    /** Accepts it as the type that the referrer chose. */
+    public AcceptReferral(String referral, Optional<String> agency) {
+      this(referral, agency, Optional.empty());
+    }
+  }
 
   /**
    * Opens a review that another area leads, in place of the type that was asked for. The case keeps

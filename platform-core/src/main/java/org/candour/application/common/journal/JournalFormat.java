@@ -158,6 +158,7 @@ public final class JournalFormat {
             .addMixIn(PublicReferralCommand.AddReferral.class, AddReferralMixin.class)
             .addMixIn(PublicReferralCommand.PersonChoice.class, AddReferralMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
+            .addMixIn(PublicReferralCommand.AcceptReferral.class, AcceptReferralMixin.class)
             .addMixIn(ReviewCommand.OpenReview.class, OpenReviewMixin.class)
             .addMixIn(ReferralCommand.ReferredFamily.class, ReferredFamilyMixin.class)
             .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
@@ -357,6 +358,12 @@ public final class JournalFormat {
   interface OpenReviewMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Set<String>> replaces();
+  }
+
+  /** Omits an absent type, to match requests serialised before the field existed. */
+  interface AcceptReferralMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> type();
   }
 
   /** Omits an absent family, to match requests serialised before the field existed. */

@@ -53,6 +53,7 @@ public class ReceivedReferralController extends AbstractPageController {
               "end-conflict"),
           "Select what to do with this referral");
   private static final Control<String> AGENCY = Control.text("agency").map(ReferrerForm::agencyOf);
+  private static final Control<String> TYPE = Control.text("accept-as", "The type of review", 200);
   private static final Control<String> CASE =
       Control.text("case", "The case reference", 80)
           .required("Enter the case reference")
@@ -95,7 +96,11 @@ public class ReceivedReferralController extends AbstractPageController {
             .map(sent -> sent.referral().agency())
             .filter(id -> !id.isEmpty())
             .orElse(ReferrerForm.UNLISTED.id());
-    return FormFlow.of(form -> page(view)).show(FormData.empty().with(AGENCY.name(), agency));
+    return FormFlow.of(form -> page(view))
+        .show(
+            FormData.empty()
+                .with(AGENCY.name(), agency)
+                .with(TYPE.name(), view.item().row().type()));
   }
 
   @POST
@@ -113,6 +118,7 @@ public class ReceivedReferralController extends AbstractPageController {
         .controls(
             ACTION,
             AGENCY,
+            TYPE,
             CASE,
             REASON,
             HOLD_REASON,
@@ -132,7 +138,8 @@ public class ReceivedReferralController extends AbstractPageController {
 
   private PublicReferralCommand.OnReferral command(FormData data) {
     return switch (ACTION.get(data)) {
-      case "accept" -> new PublicReferralCommand.AcceptReferral(referral, AGENCY.find(data));
+      case "accept" ->
+          new PublicReferralCommand.AcceptReferral(referral, AGENCY.find(data), TYPE.find(data));
       case LedElsewhereForm.ACTION ->
           new PublicReferralCommand.AcceptAsLedElsewhere(
               referral, data.text("type"), LedElsewhereForm.answers(open(), data).values());

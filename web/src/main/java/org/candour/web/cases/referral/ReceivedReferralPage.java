@@ -1,5 +1,6 @@
 package org.candour.web.cases.referral;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.cases.files.FileView;
@@ -49,6 +50,24 @@ public record ReceivedReferralPage(
 
   public String keptUntil() {
     return referral.item().keptUntil().map(LondonTime::format).orElse("");
+  }
+
+  /**
+   * Returns the types of review that it can open, starting with the one that the referrer chose.
+   */
+  public List<Option> types() {
+    Option chosen = new Option(referral.item().row().type(), referral.item().typeName());
+    LocalDate received = LondonTime.dayOf(referral.item().row().received());
+    return Stream.concat(
+            Stream.of(chosen),
+            referral.caller().framework().caseTypes().stream()
+                .filter(
+                    type ->
+                        !type.isLedElsewhere()
+                            && !type.id().equals(chosen.id())
+                            && type.until().filter(received::isAfter).isEmpty())
+                .map(type -> new Option(type.id(), type.name())))
+        .toList();
   }
 
   public List<Option> agencies() {
