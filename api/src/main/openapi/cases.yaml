@@ -2153,7 +2153,7 @@ components:
         agency: { type: string, maxLength: 200, description: "For `accept`: replaces the agency that the referrer gave." }
         unlisted: { type: boolean, description: "For `accept`: records the referrer under no agency." }
         why: { type: string, maxLength: 20000, description: "For `accept`: the reason for departing from a rule." }
-        type: { type: string, maxLength: 200, description: "For `accept-led-elsewhere`: a type of review that another area leads." }
+        type: { type: string, maxLength: 200, description: "For `accept`: replaces the type of review that the referrer chose, and keeps the date. For `accept-led-elsewhere`: a type of review that another area leads." }
         answers: { $ref: "#/components/schemas/AnswerMap" }
         case: { type: string, maxLength: 200, description: "For `add-to-case`: the case reference." }
         people:
@@ -2324,7 +2324,10 @@ components:
           correct: "#/components/schemas/Correct"
           erase: "#/components/schemas/Erase"
     OpenReview:
-      description: Opens another review in the case, with any additional facts.
+      description: |
+        Opens another review in the case, with any additional facts. From version 2027-01-04, a review that a decision opens with
+        `decided as` needs no form: send an empty `agency`, and no `referrer` or `answers`. In that version, a review that replaces
+        another from the same referrer keeps its referral date, unless you say when it happened.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object

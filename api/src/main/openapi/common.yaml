@@ -714,6 +714,7 @@ components:
             - case-set-aside
             - case-passed-on
             - review-set-aside
+            - review-continued
             - delay-started
             - delay-reviewed
             - delay-ended

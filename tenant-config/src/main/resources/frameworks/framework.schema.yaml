@@ -84,7 +84,7 @@ x-key-groups:
   added in 1 2: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation,
     done by opening]
   # The same for every release so far. A word that a policy may also use as an id follows its parent and a full stop.
-  unreleased: [report.summary]
+  unreleased: [decided as, report.summary]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -4088,6 +4088,11 @@ $defs:
                 description: A type of review. Opening one in the same case completes the duty.
                 type: string
                 examples: [learning]
+              decided as:
+                title: With which outcome is that review already decided?
+                description: An outcome of the review that this duty opens. That review has no form, and starts after its decision.
+                type: string
+                examples: [full-review]
               done with:
                 title: Which other step completes it?
                 x-names: [steps]

@@ -230,6 +230,7 @@ class CaseEntryDescriptionsTest {
       129 Delay ended | Ended on 1 April 2026.
       130 Copied from another record: a conflict of interest for Mo Field | Both records name the same person.
       131 Protection lifted | It concerns a conflict of interest for Mo Field.
+      132 Reviews joined | “another review” keeps the referral date and the decision of “another review”.
       """;
 
   private static List<JournalEvent> events() {
@@ -427,7 +428,8 @@ class CaseEntryDescriptionsTest {
             ProtectionEvent.Source.inCase("case-1", ProtectionKey.conflict(MO)),
             ProtectionEvent.Ground.SAME_PERSON),
         new ProtectionEvent.ProtectionReviewed(
-            ProtectionKey.conflict(MO), ProtectionEvent.Decision.LIFT, Map.of()));
+            ProtectionKey.conflict(MO), ProtectionEvent.Decision.LIFT, Map.of()),
+        new ReviewEvent.ReviewContinued("review-2", "review-1", Optional.of("full")));
   }
 
   private static Sitting sitting() {

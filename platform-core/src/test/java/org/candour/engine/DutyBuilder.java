@@ -100,6 +100,7 @@ public final class DutyBuilder {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()),
         StepLabels.NONE);
   }

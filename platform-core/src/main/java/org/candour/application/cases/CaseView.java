@@ -31,6 +31,7 @@ import org.candour.engine.assessment.DelayHistory;
 import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.ReviewChain;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
@@ -416,6 +417,13 @@ public record CaseView(
   public String referrerName(ReviewStatus review) {
     if (!review.agency().isEmpty()) {
       return framework().register().agencyName(review.agency());
+    }
+    Optional<ReviewStatus> decidedIn =
+        ReviewChain.in(Journal.of(history))
+            .decided(review.review())
+            .flatMap(link -> assessment().review(link.from()));
+    if (decidedIn.isPresent()) {
+      return referrerName(decidedIn.get());
     }
     return referrals().filedUnder(review.review()).stream()
         .map(referral -> referral.acceptance().orElse(referral))

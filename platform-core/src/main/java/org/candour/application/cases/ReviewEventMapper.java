@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.RollbackException;
@@ -72,11 +71,18 @@ public record ReviewEventMapper(
             .filter(e -> e.event() instanceof ReviewEvent.ReviewOpened)
             .count();
     String review = "review-" + (reviews + 1);
-    events.add(
+    var opened =
         new ReviewEvent.ReviewOpened(
-            review, openReview.type(), openReview.agency(), openReview.answers()));
-    for (String earlier :
-        new TreeSet<>(openReview.replaces().orElseGet(() -> givingWayTo(openReview)))) {
+            review, openReview.type(), openReview.agency(), openReview.answers());
+    events.add(opened);
+    List<String> replaced =
+        openReview.replaces().orElseGet(() -> givingWayTo(openReview)).stream().sorted().toList();
+    boolean hasOwnDate = context.options().happened().isPresent();
+    continuations()
+        .decided(review, openReview)
+        .or(() -> hasOwnDate ? Optional.empty() : continuations().replacing(opened, replaced))
+        .ifPresent(events::add);
+    for (String earlier : replaced) {
       events.add(new ReviewEvent.ReviewEndedEarly(earlier, Optional.of(review), Map.of()));
     }
     return events;
@@ -114,6 +120,10 @@ public record ReviewEventMapper(
             command.review(),
             command.instead(),
             command.reason().isBlank() ? Map.of() : Map.of("reason", reason)));
+    command
+        .instead()
+        .flatMap(next -> continuations().replacingLater(next, command.review()))
+        .ifPresent(events::add);
     if (command.instead().isEmpty()) {
       new CaseReferrals(journal.entries(), context.data().history().versions())
           .factsThatOpened(command.review())
@@ -157,5 +167,9 @@ public record ReviewEventMapper(
               .withRemedy("Enter the reference of the correct case."));
     }
     return other.row().reference();
+  }
+
+  private ReviewContinuations continuations() {
+    return new ReviewContinuations(context, row, journal.entries());
   }
 }

@@ -64,6 +64,16 @@ public sealed interface ReviewEvent extends JournalEvent {
   }
 
   /**
+   * A review continues an earlier one's referral, and keeps its date.
+   *
+   * @param from the review that it replaces, or whose decision it carries out
+   * @param decidedAs its own outcome, as which it reads that decision; empty for a replacement
+   */
+  @Stored("review-continued")
+  record ReviewContinued(String review, String from, Optional<String> decidedAs)
+      implements ReviewEvent {}
+
+  /**
    * Another area agreed to lead the case, so none of its steps is owed here any more.
    *
    * @param agreed the day on which that area agreed

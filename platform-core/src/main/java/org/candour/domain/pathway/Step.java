@@ -101,6 +101,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     return this instanceof Obligation duty ? duty.completion().opens() : Optional.empty();
   }
 
+  /** Returns the outcome with which the review that this duty opens is already decided. */
+  default Optional<String> decidedAs() {
+    return this instanceof Obligation duty ? duty.completion().decidedAs() : Optional.empty();
+  }
+
   /** Whether this is a decision, and the option leaves it to be taken again. */
   default boolean goesBack(String option) {
     return this instanceof Decision decision
@@ -240,6 +245,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
      * @param replacedBy what has taken its place, if it is no longer required
      * @param sameAs the case duty for which it is another name
      * @param opens the type of review whose opening in the same case completes it
+     * @param decidedAs the outcome with which that review is already decided
      */
     public record Completion(
         boolean byReferral,
@@ -251,7 +257,8 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         Optional<String> doneWith,
         Optional<Replacement> replacedBy,
         Optional<String> sameAs,
-        Optional<String> opens) {}
+        Optional<String> opens,
+        Optional<String> decidedAs) {}
 
     public List<Option> answers() {
       return responses.answers();

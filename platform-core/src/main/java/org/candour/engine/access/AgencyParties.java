@@ -103,6 +103,7 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
         .journal()
         .asOf(whole.knownAt())
         .activeEntries(ReviewOpened.class)
+        .filter(known -> !((ReviewOpened) known.event()).agency().isEmpty())
         .filter(known -> whole.matter().isEmpty())
         .filter(
             known ->

@@ -24,6 +24,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewAgencies;
+import org.candour.engine.assessment.ReviewChain;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -367,10 +368,17 @@ final class CaseReader {
         && reviewerOf.computeIfAbsent(
             review,
             id ->
-                assessment
-                    .review(id)
-                    .filter(found -> new ReviewRoles(caseFile, found).isReviewer(person, authority))
-                    .isPresent());
+                assessment.all().stream()
+                    .filter(found -> isOrFollows(found.review(), id))
+                    .anyMatch(
+                        found -> new ReviewRoles(caseFile, found).isReviewer(person, authority)));
+  }
+
+  /** A reviewer who reads an earlier review through their own has the same limits in both. */
+  private boolean isOrFollows(String review, String earlier) {
+    return review.equals(earlier)
+        || (assessment.reviews().size() > 1
+            && ReviewChain.in(caseFile.journal()).decidedIn(review).anyMatch(earlier::equals));
   }
 
   /** Whether the step that appoints the reviewer has come to them. */

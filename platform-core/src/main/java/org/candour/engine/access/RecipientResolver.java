@@ -18,6 +18,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewAgencies;
+import org.candour.engine.assessment.ReviewChain;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.SetAsideReviews;
@@ -80,17 +81,21 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
     return authority.represents(person, agencyOf(opening)) && !authority.isBusinessUnit(person);
   }
 
-  /** Returns the opening of the review, after those of any that it replaced. */
+  /** Returns the opening of the review, after those of any that it replaced or was decided in. */
   private Stream<KnownEntry> openings() {
     Journal journal = caseFile.journal().asOf(whole.knownAt());
     SetAsideReviews setAside = SetAsideReviews.in(journal);
+    String referred =
+        ReviewChain.in(journal)
+            .decidedIn(review.review())
+            .reduce(review.review(), (later, earlier) -> earlier);
     return journal
         .activeEntries(ReviewOpened.class)
         .filter(
             known ->
                 setAside
                     .carriedOnBy(((ReviewOpened) known.event()).review())
-                    .equals(review.review()));
+                    .equals(setAside.carriedOnBy(referred)));
   }
 
   private static String agencyOf(KnownEntry opening) {

@@ -78,7 +78,8 @@ record AnchorResolver(
       return status.since().map(when -> new Anchored(when, status.sequence().orElse(0L)));
     }
     return anchor instanceof DeadlineAnchor.Referral
-        ? Optional.of(new Anchored(review.opening().happened(), review.opening().sequence()))
+        ? Optional.of(
+            new Anchored(index.referralOf(review).happened(), index.referralOf(review).sequence()))
         : planned(anchor);
   }
 

@@ -51,6 +51,7 @@ public final class CaseJournalIndex {
   private @Nullable Contacts contacts;
   private @Nullable ActionPlan plan;
   private @Nullable DeathHistory deaths;
+  private @Nullable ReviewChain chain;
 
   public CaseJournalIndex(Instant knownAt, CaseFile caseFile) {
     this(caseFile.journal().asOf(knownAt), caseFile.frameworks());
@@ -206,6 +207,20 @@ public final class CaseJournalIndex {
 
   public Facts facts() {
     return asFacts;
+  }
+
+  /** Returns the entry whose time is when a review's referral was received. */
+  public KnownEntry referralOf(ReviewJournalIndex review) {
+    return reviews.size() < 2 || review.isOfCase()
+        ? review.opening()
+        : reviews.getOrDefault(chain().first(review.id()), review).opening();
+  }
+
+  public ReviewChain chain() {
+    if (chain == null) {
+      chain = ReviewChain.in(journal);
+    }
+    return chain;
   }
 
   /** Returns how a review ended, if it was replaced or opened by mistake. */

@@ -53,14 +53,16 @@ public final class StepReader {
   private final Function<ReviewJournalIndex, StepReader> asItWas;
   private final SubjectDuties subjects;
   private final Optional<ReviewEnding> closed;
+  private final Optional<CarriedDecision> carried;
   private final Map<String, Step> byId;
   private final Map<String, StepStatus> cache = new HashMap<>();
-  private final StepPrerequisites prerequisites = new StepPrerequisites(this::of);
+  private final StepPrerequisites prerequisites = new StepPrerequisites(this::asFollowed);
 
   /**
    * Creates a reader.
    *
    * @param ended an ending imposed from outside; empty if only the review's own steps can end it
+   * @param carried the earlier review's decision that it reads as its own
    */
   public StepReader(
       Framework framework,
@@ -70,8 +72,10 @@ public final class StepReader {
       WorkingCalendar calendar,
       Instant about,
       Map<String, DeemedAnswer> silent,
-      Optional<ReviewEnding> ended) {
+      Optional<ReviewEnding> ended,
+      Optional<CarriedDecision> carried) {
     this.type = type;
+    this.carried = carried;
     this.review = review;
     this.duties = new DutyStatusReader(review, framework.register(), index.facts());
     this.decisions = new DecisionStatusReader(type, review, framework.escalationPaths(), silent);
@@ -85,7 +89,8 @@ public final class StepReader {
           TimeLimitCalculator calculator =
               new TimeLimitCalculator(
                   calendar,
-                  new AnchorResolver(index, facts, review, calendar, this::of, Optional.empty()),
+                  new AnchorResolver(
+                      index, facts, review, calendar, this::asFollowed, Optional.empty()),
                   death);
           return new StepDeadlineBuilder(
               framework,
@@ -100,7 +105,9 @@ public final class StepReader {
         };
     this.deadlines = deadlinesFor.apply(index.facts(), Optional.empty(), Long.MAX_VALUE);
     this.asItWas =
-        earlier -> new StepReader(framework, type, earlier, index, calendar, about, silent, ended);
+        earlier ->
+            new StepReader(
+                framework, type, earlier, index, calendar, about, silent, ended, carried);
     this.subjects = new SubjectDuties(index, review, this::evaluate, deadlinesFor);
   }
 
@@ -241,6 +248,11 @@ public final class StepReader {
 
   /** Returns a step's deadlines. Call it only when every step they may count from can be read. */
   List<StepDeadline> dueOf(StepStatus status) {
+    if (carried
+        .filter(made -> made.decides(status.step()) || CarriedDecision.isSettled(status))
+        .isPresent()) {
+      return List.of();
+    }
     List<StepDeadline> ofItems = items.deadlines(status);
     List<StepDeadline> due = ofItems.isEmpty() ? ownDeadlines(status) : ofItems;
     return status.overtaken()
@@ -273,6 +285,20 @@ public final class StepReader {
       cache.put(id, known);
     }
     return known;
+  }
+
+  /**
+   * Returns a step as those after it read it. One that an earlier review settled has been passed.
+   */
+  private StepStatus asFollowed(String id) {
+    StepStatus status = of(id);
+    return carried
+        .filter(
+            made ->
+                CarriedDecision.isSettled(status)
+                    && guarded(status.step()).state() != State.NOT_ASKED)
+        .map(made -> made.asPassed(status.step()))
+        .orElse(status);
   }
 
   /** Returns what ended the review, if it has ended. */
@@ -396,6 +422,11 @@ public final class StepReader {
   }
 
   private StepStatus whileOpen(Step step) {
+    if (carried.filter(made -> made.settles(step)).isPresent()) {
+      return recorded(step)
+          .filter(StepStatus::isDone)
+          .orElseGet(() -> CarriedDecision.settled(step));
+    }
     if (step instanceof Step.Obligation duty
         && review.isDoneOutside(duty.id())
         && duty.recurrence().isEmpty()
@@ -510,7 +541,10 @@ public final class StepReader {
 
   private Optional<StepStatus> recorded(Step step) {
     if (step instanceof Step.Decision decision) {
-      return decisions.recorded(decision);
+      return carried
+          .filter(made -> made.decides(decision))
+          .map(CarriedDecision::status)
+          .or(() -> decisions.recorded(decision));
     }
     return step instanceof Step.Endorsement endorsement
         ? decisions.recorded(endorsement)
@@ -587,7 +621,7 @@ public final class StepReader {
     Map<String, Value> outcomes = new HashMap<>();
     criterion
         .steps()
-        .map(this::of)
+        .map(this::asFollowed)
         .filter(StepStatus::isDone)
         .forEach(
             step ->

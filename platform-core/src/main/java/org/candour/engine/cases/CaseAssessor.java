@@ -15,12 +15,14 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ReviewEvent.ReviewContinued;
 import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.Attention;
+import org.candour.engine.assessment.CarriedDecision;
 import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
@@ -44,6 +46,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.VersionMove;
 import org.candour.engine.casemigration.PreMigrationView;
 import org.candour.engine.documents.MissingReport;
+import org.candour.engine.progress.DecidedOpening;
 import org.candour.engine.reports.ReportSignOff;
 import org.candour.engine.reports.SendingRule;
 import org.candour.engine.retention.RetentionValidator;
@@ -212,13 +215,22 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             .flatMap(
                 entry ->
                     before.apply(entry).map(was -> new OutsideSendBack(was, entry.sequence())));
+    Optional<CarriedDecision> carried = carried(index, review, type);
     StepReader steps =
         new DeemedAnswerResolver(type, about, move.map(made -> made.deemed(type)).orElse(Map.of()))
             .read(
                 review,
                 (entries, at, silent) ->
                     new StepReader(
-                        framework, type, entries, index, caseFile.calendar(), at, silent, ended));
+                        framework,
+                        type,
+                        entries,
+                        index,
+                        caseFile.calendar(),
+                        at,
+                        silent,
+                        ended,
+                        carried));
     List<StepStatus> underVersion =
         EarliestDates.apply(type, ClosureCap.apply(type, steps.all(), about));
     List<Reopening> reopenings = new ArrayList<>();
@@ -243,7 +255,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             review.id(),
             type,
             review.version(),
-            review.opening().happened(),
+            index.referralOf(review).happened(),
             review.agency(),
             ReviewStatus.tests(type, index.facts()),
             all,
@@ -278,6 +290,32 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
       carried = change.apply(carried);
     }
     return carried;
+  }
+
+  /** Returns the earlier decision that a review reads as its own, unless it has gone back on it. */
+  private Optional<CarriedDecision> carried(
+      CaseJournalIndex index, ReviewJournalIndex review, ReviewType type) {
+    Optional<ReviewContinued> link =
+        index
+            .chain()
+            .decided(review.id())
+            .filter(found -> !SetAsideReviews.in(index.journal()).isMistake(found.from()));
+    if (link.isEmpty()) {
+      return Optional.empty();
+    }
+    String outcome = link.get().decidedAs().orElseThrow();
+    return DecidedOpening.decision(type, outcome)
+        .filter(decision -> review.reopenedAt(decision.id()) == 0)
+        .filter(
+            decision ->
+                review.of(decision.id()).stream()
+                    .allMatch(entry -> ReviewJournalIndex.outcomeOf(entry.event()).isEmpty()))
+        .flatMap(
+            decision ->
+                index
+                    .review(link.get().from())
+                    .flatMap(earlier -> review(index, earlier))
+                    .flatMap(earlier -> CarriedDecision.from(earlier, type, decision, outcome)));
   }
 
   /** Reads one review, or the case's own duties, as it stood before an entry. */

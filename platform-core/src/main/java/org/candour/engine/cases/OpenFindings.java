@@ -16,6 +16,7 @@ import org.candour.engine.assessment.Assessment.Attention;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.DecisionOptions;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepPrerequisites;
 import org.candour.engine.assessment.StepReader;
@@ -115,7 +116,8 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
       if (status.step() instanceof Step.Decision step
           && status.state() == StepStatus.State.MET
           && !status.doneOutside()
-          && framework.isPresent()) {
+          && framework.isPresent()
+          && !isFromEarlierReview(review, status)) {
         recheckDecision(framework.get(), step, status, prerequisites, found);
       } else if (status.step() instanceof Step.Endorsement endorsement) {
         new StaleEndorsementCheck(caseFile, index, review)
@@ -123,6 +125,17 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
             .ifPresent(found::add);
       }
     }
+  }
+
+  /** A decision that a review only reads as its own is checked in the review that made it. */
+  private boolean isFromEarlierReview(ReviewStatus review, StepStatus decision) {
+    return index.chain().decided(review.review()).isPresent()
+        && decision
+            .sequence()
+            .flatMap(index.journal()::find)
+            .flatMap(entry -> ReviewJournalIndex.reviewOf(entry.event()))
+            .filter(review.review()::equals)
+            .isEmpty();
   }
 
   private void recheckDecision(

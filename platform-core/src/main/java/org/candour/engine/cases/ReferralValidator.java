@@ -16,6 +16,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ReviewEvent.ReviewContinued;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Referrer;
@@ -50,7 +51,10 @@ public final class ReferralValidator {
     }
     MatterValidator.validateOpening(reviewOpened, type, context, result);
     Map<String, Value> answers = new HashMap<>(reviewOpened.answers());
-    if (!type.isMatter()) {
+    Optional<ReviewContinued> decided = ContinuationValidator.decidedWith(reviewOpened, context);
+    if (decided.isPresent()) {
+      ContinuationValidator.validateOpening(decided.get(), type, context, result);
+    } else if (!type.isMatter()) {
       validateReferrer(reviewOpened, context, result);
       Referrer.FIELDS.forEach(field -> answers.remove(field.id()));
       requirePermissionToRefer(type, context, result);
@@ -75,7 +79,7 @@ public final class ReferralValidator {
     CaseReferrals earlier =
         new CaseReferrals(context.caseFile().journal(), context.caseFile().frameworks().versions());
     AnswerSetValidator.validate(
-        earlier.stillToAsk(type.referral().questions()),
+        decided.isPresent() ? List.of() : earlier.stillToAsk(type.referral().questions()),
         "",
         answers,
         context.assessment().facts(),

@@ -28,6 +28,8 @@ final class ReviewEventValidator {
       ReferralValidator.validate(reviewOpened, context, result);
     } else if (event instanceof ReviewEvent.ReviewEndedEarly setAside) {
       ReviewReplacement.validate(setAside, context, result);
+    } else if (event instanceof ReviewEvent.ReviewContinued link) {
+      ContinuationValidator.validate(link, context, result);
     } else if (event instanceof CaseOpened) {
       validateOpening(context, result);
     } else {

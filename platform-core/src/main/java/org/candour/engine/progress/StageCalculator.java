@@ -16,6 +16,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepLabels.Stage;
+import org.candour.engine.assessment.CarriedDecision;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewStage.State;
@@ -87,11 +88,23 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
       State own = beforeDecision && askedNoAgency(group) ? State.NOT_NEEDED : state(group);
       State state = i == current ? State.CURRENT : own;
       // Any review can have actions, even if the policy has no task for them.
-      if (state != State.NOT_NEEDED || !group.makesActions()) {
+      boolean elsewhere =
+          group.steps().stream().anyMatch(CarriedDecision::isSettled)
+              || (!beforeDecision && handsOver());
+      if (state != State.NOT_NEEDED || !(group.makesActions() || elsewhere)) {
         stages.add(new ReviewStage(group.name(), state, group.steps()));
       }
     }
     return stages;
+  }
+
+  /** Whether its outcome opens another review, in which the later stages will happen. */
+  private boolean handsOver() {
+    return outcome.isPresent()
+        && review.steps().stream()
+            .anyMatch(
+                step ->
+                    step.step().opens().isPresent() && step.state() != StepStatus.State.NOT_ASKED);
   }
 
   private boolean holdsMainDecision(Group group) {

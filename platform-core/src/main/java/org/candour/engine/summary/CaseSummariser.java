@@ -46,6 +46,7 @@ public final class CaseSummariser {
   private final Assessment assessment;
   private final List<KnownEntry> entries;
   private final PlanSummariser plan;
+  private final ReviewHandovers handovers;
   private final List<ReviewFigures> conduct;
 
   public CaseSummariser(CaseFile caseFile, Assessment assessment) {
@@ -53,6 +54,7 @@ public final class CaseSummariser {
     this.assessment = assessment;
     this.entries = caseFile.journal().asOf(assessment.knownAt()).active().toList();
     this.plan = new PlanSummariser(entries);
+    this.handovers = new ReviewHandovers(assessment, caseFile.journal().asOf(assessment.knownAt()));
     this.conduct = new ReviewFiguresCalculator(caseFile, assessment.knownAt()).of(assessment);
   }
 
@@ -102,6 +104,12 @@ public final class CaseSummariser {
       // No step applies, so there was never any work.
       ended = Optional.of(review.opened().day());
     }
+    ended =
+        ended.map(
+            day ->
+                handovers.followsOn(review)
+                    ? Collections.max(List.of(day, handovers.began(review)))
+                    : day);
     boolean hasReport = review.withoutReport().isEmpty();
     Optional<LocalDate> passedOn =
         assessment
@@ -119,7 +127,7 @@ public final class CaseSummariser {
         type.id(),
         type.name(),
         review.settledEarlier(was -> Optional.of(was.type().concept())).orElse(type.concept()),
-        review.opened().day(),
+        handovers.began(review),
         asDecided(review),
         FirstLimit.of(review).map(limit -> passedOn.map(limit::asAt).orElse(limit)),
         review
@@ -144,12 +152,9 @@ public final class CaseSummariser {
     return new ReviewSummary.Route(
         review.steps().stream().anyMatch(StepStatus::doneOutside),
         needsReport(review),
-        assessment.reviews().stream()
-            .flatMap(earlier -> handover(earlier, review).stream())
-            .anyMatch(review.opened().day()::equals),
-        assessment.reviews().stream()
-            .flatMap(later -> handover(review, later).stream())
-            .min(Comparator.naturalOrder()),
+        handovers.followsOn(review),
+        handovers.followsDecisionToReview(review),
+        handovers.handedOver(review),
         review.statusesOf(publishing(review.type()).toList()).stream()
             .flatMap(step -> step.publicationWithdrawn().stream())
             .map(EventTime::day)
@@ -157,32 +162,6 @@ public final class CaseSummariser {
             .filter(day -> published(review).isPresent()),
         passedOn,
         ClockSpan.of(review));
-  }
-
-  /**
-   * Returns when one review began to carry out another's decision. Without {@code done by opening},
-   * that is inferred from the two types. A review with a report has carried out its own.
-   */
-  private static Optional<LocalDate> handover(ReviewStatus earlier, ReviewStatus later) {
-    if (earlier.isSetAside() || later.isSetAside() || signedOff(earlier).isPresent()) {
-      return Optional.empty();
-    }
-    LocalDate opened = later.opened().day();
-    return earlier.steps().stream()
-        .filter(step -> step.step().opens().equals(Optional.of(later.type().id())))
-        .flatMap(step -> step.met().stream())
-        .map(EventTime::day)
-        .findFirst()
-        .or(
-            () ->
-                ReviewOutcome.of(earlier)
-                    .filter(outcome -> isFollowOn(later) && !isFollowOn(earlier))
-                    .filter(outcome -> !outcome.decided().day().isAfter(opened))
-                    .filter(
-                        outcome ->
-                            !Collections.disjoint(
-                                decision(outcome).concepts(), ReviewConcepts.FULL_OUTCOMES))
-                    .map(outcome -> opened));
   }
 
   /** An outside body that upholds the decision and ends the review has accepted it as complete. */
@@ -195,10 +174,6 @@ public final class CaseSummariser {
             .isEmpty()
         && (publishing(review.type()).findAny().isPresent()
             || review.type().steps().stream().anyMatch(Step::signsOffDocument));
-  }
-
-  private static boolean isFollowOn(ReviewStatus review) {
-    return ReviewConcepts.FOLLOW_ON_TYPES.contains(review.type().concept());
   }
 
   /**

@@ -98,6 +98,7 @@ public record ReviewSummary(
    * @param addedUnderWay whether some of its work was done before it was added to the service
    * @param needsReport whether it has a report to sign off or publish
    * @param followsOn whether it carries out the decision of an earlier review in its case
+   * @param followsDecisionToReview whether that was a decision to hold a full review
    * @param handedOver when a later review in its case began to carry out its decision
    * @param withdrawn when its published report was taken down, unless it is public again
    * @param passedOn when another area agreed to lead its case, which ends it
@@ -106,19 +107,28 @@ public record ReviewSummary(
       boolean addedUnderWay,
       boolean needsReport,
       boolean followsOn,
+      boolean followsDecisionToReview,
       Optional<LocalDate> handedOver,
       Optional<LocalDate> withdrawn,
       Optional<LocalDate> passedOn,
       List<ClockSpan> clocks) {
     public static final Route ORDINARY =
         new Route(
-            false, true, false, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+            false,
+            true,
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
 
     Route asAt(LocalDate day) {
       return new Route(
           addedUnderWay,
           needsReport,
           followsOn,
+          followsDecisionToReview,
           handedOver.filter(when -> !when.isAfter(day)),
           withdrawn.filter(when -> !when.isAfter(day)),
           passedOn.filter(when -> !when.isAfter(day)),

@@ -30,6 +30,17 @@ record ReviewEntryFormatter(CaseNames names) {
           caseSetAside.instead().map(other -> "The correct case is " + other + ".").stream()
               .toArray(String[]::new));
     }
+    if (event instanceof ReviewEvent.ReviewContinued link) {
+      return EntryText.of(
+          "Reviews joined",
+          "“"
+              + typeOf(link.review())
+              + "” keeps the referral date"
+              + (link.decidedAs().isPresent() ? " and the decision" : "")
+              + " of “"
+              + typeOf(link.from())
+              + "”.");
+    }
     if (event instanceof ReviewEvent.ReviewEndedEarly ended) {
       return EntryText.of(
           "Review ended: " + typeOf(ended.review()),
@@ -52,6 +63,11 @@ record ReviewEntryFormatter(CaseNames names) {
   private EntryText opened(ReviewOpened reviewOpened) {
     if (isMatter(reviewOpened.review())) {
       return EntryText.of("Opened: " + type(reviewOpened));
+    }
+    if (!reviewOpened.review().equals(ReviewOpened.FIRST)
+        && reviewOpened.agency().isEmpty()
+        && reviewOpened.answers().isEmpty()) {
+      return EntryText.of("Another review opened: " + type(reviewOpened));
     }
     String agency =
         reviewOpened.agency().isEmpty()

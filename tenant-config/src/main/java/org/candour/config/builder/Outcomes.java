@@ -21,6 +21,7 @@ import org.candour.domain.rule.Sentence;
  */
 record Outcomes(StepPlace place, StepOrder order, String decision) {
   static final String OPENS = "done by opening";
+  static final String DECIDED_AS = "decided as";
   static final String OTHER_ACTION = "other-action";
 
   /** The answers to "What happens next?". */
@@ -203,8 +204,13 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
             });
   }
 
-  /** Gives an outcome the task of opening a type of review, once the decision is approved. */
-  void open(Entries entries, PolicyDocument document, String option, String review) {
+  /**
+   * Gives an outcome the task of opening a type of review, once the decision is approved.
+   *
+   * @param decidedAs the outcome with which that review starts; empty if it makes its own decision
+   */
+  void open(
+      Entries entries, PolicyDocument document, String option, String review, String decidedAs) {
     String usual =
         "Open the "
             + Sentence.nameInSentence(SectionNames.nameOf(document.root().get("reviews"), review));
@@ -213,7 +219,9 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
     Optional<PolicyNode> existing = opening(option);
     if (existing.isPresent()) {
       PolicyDocument.reword(existing.get(), owed(existing.get().text("duty")), owed(name));
-      StepOrder.setName(existing.get().remove("task", "done"), "duty", name).set(OPENS, review);
+      StepOrder.setName(existing.get().remove("task", "done"), "duty", name)
+          .set(OPENS, review)
+          .set(DECIDED_AS, decidedAs);
       return;
     }
     PolicyNode task =
@@ -227,7 +235,12 @@ record Outcomes(StepPlace place, StepOrder order, String decision) {
         StepOrder.AFTER,
         Stream.concat(Stream.of(decision + "=" + option), approvals).toList());
     new SourceInputs(place.policy)
-        .defineRule(entries, document, task.set(OPENS, review), owed(name), "refuse");
+        .defineRule(
+            entries,
+            document,
+            task.set(OPENS, review).set(DECIDED_AS, decidedAs),
+            owed(name),
+            "refuse");
     order.takeStageFromAbove(document.add(place.stepsPath, name, task));
   }
 

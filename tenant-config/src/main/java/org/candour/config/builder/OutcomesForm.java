@@ -17,9 +17,11 @@ import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.criteria.StatutoryReview;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.progress.DecidedOpening;
 import org.candour.engine.progress.ReviewOutcome;
 
 /** Changes the outcomes of a decision, and what happens after each. */
@@ -31,7 +33,7 @@ public final class OutcomesForm extends BuilderForm {
   private static final String REOPENS = "reopens";
   private static final String FIGURES = "How do the figures count it?";
 
-  /** Separates what an outcome counts as from the review that it leads to, in one choice. */
+  /** Separates two settings that are made in one choice. */
   private static final String SEPARATOR = "=";
 
   private static final List<PolicyFormOption> REVIEWS =
@@ -133,7 +135,10 @@ public final class OutcomesForm extends BuilderForm {
           row.field(next.field()),
           saved
               .opening(option.key())
-              .map(step -> step.text(Outcomes.OPENS))
+              .map(
+                  step ->
+                      step.text(Outcomes.OPENS)
+                          + step.findText(Outcomes.DECIDED_AS).map(SEPARATOR::concat).orElse(""))
               .orElse(answers.size() > 1 ? FormField.KEEP : answer));
     }
   }
@@ -147,8 +152,32 @@ public final class OutcomesForm extends BuilderForm {
         .filter(framework -> place.review().filter(review -> !review.isMatter()).isPresent())
         .flatMap(framework -> framework.caseTypes().stream())
         .filter(review -> review.until().isEmpty() && !path.isWithin("reviews." + review.id()))
-        .map(review -> new PolicyFormOption(review.id(), review.name(), ""))
+        .flatMap(this::waysToStart)
         .toList();
+  }
+
+  /** A review can start at its first step, or already decided with one of its outcomes. */
+  private Stream<PolicyFormOption> waysToStart(ReviewType next) {
+    boolean mustStartAfresh =
+        place
+            .review()
+            .filter(review -> !DecidedOpening.skipsChildRapidReview(review, next))
+            .isEmpty();
+    Stream<PolicyFormOption> decided =
+        ReviewOutcome.mainDecisions(next).stream()
+            .flatMap(decision -> decision.options().stream())
+            .filter(
+                option ->
+                    !mustStartAfresh
+                        && !option.goesBack()
+                        && !option.concepts().contains(OptionRestriction.NO_REVIEW))
+            .map(
+                option ->
+                    new PolicyFormOption(
+                        next.id() + SEPARATOR + option.id(),
+                        next.name() + ", already decided as “" + option.label() + "”",
+                        ""));
+    return Stream.concat(Stream.of(new PolicyFormOption(next.id(), next.name(), "")), decided);
   }
 
   /** Offers the steps that can be done before the decision. "Nothing" repeats only itself. */
@@ -310,7 +339,8 @@ public final class OutcomesForm extends BuilderForm {
       outcomes.relink(option.key(), next).ifPresent(why -> entries.reject(row.field(NEXT), why));
     }
     if (next == Next.START && !answer.isEmpty()) {
-      outcomes.open(entries, document, option.key(), answer);
+      String[] start = answer.split(SEPARATOR, 2);
+      outcomes.open(entries, document, option.key(), start[0], start.length > 1 ? start[1] : "");
     }
     OptionRestriction.inherit(current, option);
     if (next != Next.END && entries.changed(row.field(NEXT))) {

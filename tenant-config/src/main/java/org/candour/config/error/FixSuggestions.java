@@ -70,6 +70,8 @@ final class FixSuggestions {
       case DROPPED_WHEN_CLOSED ->
           "Add “even when closed: yes”, or name the outcomes that it follows in “after”.";
       case GAP -> d.argument(1) + " A draft cannot be sent until this is fixed.";
+      case CANNOT_CARRY_DECISION ->
+          "Correct “decided as”, or remove it so that the next review makes its own decision.";
       case CANNOT_START -> "Start a different type of review, or go on to steps of this one.";
       case REFERRER_DECIDES ->
           "Add the same case details to the decision’s questions, so that those who decide answer them.";

@@ -114,6 +114,7 @@ public record FrameworkError(SourceLocation location, Kind kind, List<String> ar
     TARGET_TOO_LATE(Category.MEANING),
     NEVER_NEEDED(Category.MEANING),
     CANNOT_START(Category.MEANING),
+    CANNOT_CARRY_DECISION(Category.MEANING),
     WRONG_MEANING(Category.MEANING),
     MEANING_TWICE(Category.MEANING),
     OTHER_PARTNERSHIP(Category.MEANING),

@@ -88,7 +88,7 @@ final class FrameworkErrorMessages {
           "The framework was due for review by " + a + ". That date has passed.";
       case DROPPED_WHEN_CLOSED -> "“" + a + "” will not be asked for, because " + b + ".";
       case GAP -> d.argument(0);
-      case CANNOT_START -> a + ", because " + b + ".";
+      case CANNOT_START, CANNOT_CARRY_DECISION -> a + ", because " + b + ".";
       case REFERRER_DECIDES ->
           "The referrer can rule out “" + a + "”, because only the referral asks " + b + ".";
       case NEVER_ASKED -> "No question asks for “" + a + "”, but " + b + " depends on it.";

@@ -2,12 +2,14 @@ package org.candour.config.lint;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.progress.DecidedOpening;
 
 /** Reports each {@link PolicyGap}, a step that an ending drops, and a review that cannot start. */
 final class OutcomeCheck implements SemanticChecks.StepCheck {
@@ -24,6 +26,29 @@ final class OutcomeCheck implements SemanticChecks.StepCheck {
     step.opens()
         .flatMap(framework::pathway)
         .ifPresent(next -> opening(framework, review, next, found.in("done by opening")));
+    step.decidedAs()
+        .ifPresent(outcome -> decided(framework, review, step, outcome, found.in("decided as")));
+  }
+
+  private static void decided(
+      Framework framework, ReviewType review, Step duty, String outcome, Violations found) {
+    String problem =
+        "“" + duty.name() + "” cannot open a review that is decided as “" + outcome + "”";
+    Optional<ReviewType> next = duty.opens().flatMap(framework::pathway);
+    if (next.isEmpty()) {
+      found.add(Kind.CANNOT_CARRY_DECISION, problem, "it has no “done by opening”");
+    } else if (DecidedOpening.decision(next.get(), outcome).isEmpty()) {
+      found.add(
+          Kind.CANNOT_CARRY_DECISION,
+          problem,
+          "that is not an outcome that settles the main decision of “" + next.get().name() + "”");
+    } else if (review.steps().stream()
+        .noneMatch(
+            step -> step instanceof Step.Decision && review.precedes(step.id(), duty.id()))) {
+      found.add(Kind.CANNOT_CARRY_DECISION, problem, "it does not follow a decision");
+    } else if (DecidedOpening.skipsChildRapidReview(review, next.get())) {
+      found.add(Kind.CANNOT_CARRY_DECISION, problem, "that would skip a child’s rapid review");
+    }
   }
 
   /** Reviews that start each other could both end without either being held. */

@@ -126,7 +126,8 @@ final class StepParser {
             inReview
                 ? section.optionalText("same as").map(context.caseDuties()::check)
                 : Optional.empty(),
-            inReview ? opens(section, common.owner()) : Optional.empty());
+            inReview ? opens(section, common.owner()) : Optional.empty(),
+            inReview ? decidedAs(section) : Optional.empty());
     return new Step.Obligation(
         section.id(),
         name,
@@ -193,6 +194,10 @@ final class StepParser {
       }
     }
     return type.map(id -> context.names().check(SymbolKind.REVIEW, id));
+  }
+
+  private static Optional<String> decidedAs(YamlSection section) {
+    return section.optionalText("decided as").map(YamlNode.Text::text);
   }
 
   /** Parses "meeting", for a duty of a body, or "meeting of" and the id of a body. */

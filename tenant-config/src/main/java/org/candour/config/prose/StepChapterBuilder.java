@@ -8,6 +8,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.BusinessRules;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
@@ -21,6 +22,7 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.progress.DecidedOpening;
 
 /** Builds the chapter for one step: its owner, prerequisites, deadlines and outcomes. */
 final class StepChapterBuilder {
@@ -154,6 +156,20 @@ final class StepChapterBuilder {
           "When",
           duty.opens().map(displayNames.framework().reviews()::get).map(ReviewType::name),
           "It is completed by opening this review in the same case: ");
+      describe(
+          "decided as",
+          "When",
+          duty.opens()
+              .map(displayNames.framework().reviews()::get)
+              .flatMap(
+                  next ->
+                      duty.decidedAs()
+                          .flatMap(
+                              id ->
+                                  DecidedOpening.decision(next, id)
+                                      .flatMap(decision -> decision.option(id))))
+              .map(DecisionOption::label),
+          "That review starts after its decision, with the outcome: ");
     }
     StepLabels labels = step.labels();
     labels.guidance().forEach(sentence -> add("guidance", "Guidance", sentence));

@@ -24,6 +24,7 @@ import org.candour.config.tree.PolicyPath;
 import org.candour.domain.form.Replacement;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
@@ -31,6 +32,7 @@ import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Rule;
+import org.candour.engine.progress.DecidedOpening;
 
 /**
  * Finds the national rules that a draft weakens or removes. It compares the two texts, so it does
@@ -94,6 +96,9 @@ final class NationalRules {
     oldFramework
         .pathways()
         .forEach(review -> review.steps().forEach(step -> compareStep(review, step)));
+    newFramework
+        .caseTypes()
+        .forEach(review -> review.steps().forEach(duty -> compareDecider(review, duty)));
     for (Obstacle obstacle : obstacles) {
       add(obstacle.rule(), obstacle.step(), obstacle.step().child("after"), obstacle.description());
       PolicyPath condition = obstacle.step().child("when");
@@ -391,6 +396,50 @@ final class NationalRules {
           .or(() -> lostBranch(review, step, next.get(), now.get()))
           .ifPresent(how -> add(step.rule().id().value(), at, at.child("after"), how));
     }
+  }
+
+  /** Finds a national decision that someone else now makes, in a review that opens it decided. */
+  private void compareDecider(ReviewType review, Step duty) {
+    Optional<ReviewType> next = duty.opens().flatMap(newFramework::pathway);
+    Optional<Step.Decision> skipped =
+        next.flatMap(type -> duty.decidedAs().flatMap(id -> DecidedOpening.decision(type, id)));
+    if (skipped.isEmpty()) {
+      return;
+    }
+    Set<Owner> accepted = new HashSet<>(Set.of(skipped.get().owner()));
+    oldFramework
+        .pathway(review.id())
+        .ifPresent(
+            old ->
+                old.step(duty.id())
+                    .filter(was -> was.opens().equals(duty.opens()) && was.decidedAs().isPresent())
+                    .ifPresent(was -> accepted.addAll(deciders(old, was))));
+    Optional<String> rule =
+        Stream.of(skipped.get().rule(), next.orElseThrow().rule())
+            .map(found -> found.id().value())
+            .filter(national::contains)
+            .findFirst();
+    for (Owner decider : deciders(review, duty)) {
+      if (rule.isPresent() && !accepted.contains(decider)) {
+        add(
+            rule.get(),
+            PolicyPath.ofStep(next.orElseThrow(), skipped.get().id()),
+            PolicyPath.ofStep(review, duty.id()).child("decided as"),
+            "can now be decided by " + decider.displayText() + ", in “" + review.name() + "”");
+      }
+    }
+  }
+
+  /** Returns who makes the last decisions before a duty. */
+  private static List<Owner> deciders(ReviewType review, Step duty) {
+    List<Step> before =
+        review.steps().stream()
+            .filter(step -> step instanceof Step.Decision && review.precedes(step.id(), duty.id()))
+            .toList();
+    return before.stream()
+        .filter(step -> before.stream().noneMatch(later -> review.precedes(step.id(), later.id())))
+        .map(Step::owner)
+        .toList();
   }
 
   /** Finds new ways to avoid a review in the cases where a national rule requires one. */

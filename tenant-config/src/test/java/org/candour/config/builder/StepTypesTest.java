@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.edit.ThreeWayMerge;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.pathway.StepType;
@@ -182,6 +183,29 @@ class StepTypesTest {
     assertThat(author.value(OUTCOMES + ".stop"))
         .isEqualTo("{name=No review, reopens=[" + DECISION + "]}");
     assertThat(author.value(after)).doesNotContain("stop");
+  }
+
+  @Test
+  void an_outcome_can_start_another_review_already_decided_but_not_skip_a_rapid_review() {
+    author.withText(PolicyFixtures.template("children-and-adults").text()).withBlankReview("Local");
+    add(StepType.DECISION, "", GROUP);
+    assertThat(
+            author.errors(
+                OUTCOMES,
+                "option.stop.next: start",
+                "option.stop.start: rapid-review=local-review"))
+        .isNotEmpty();
+
+    author.save(
+        OUTCOMES, "option.stop.next: start", "option.stop.start: adult-review=adult-review");
+    assertThat(review().steps())
+        .flatMap(step -> step.decidedAs().stream().toList())
+        .containsExactly("adult-review");
+
+    author.save(OUTCOMES, "option.stop.start: adult-review");
+    assertThat(review().steps())
+        .anyMatch(step -> step.opens().isPresent())
+        .noneMatch(step -> step.decidedAs().isPresent());
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.candour.config.paths;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.PolicyFixtures.read;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.PolicyFixtures;
@@ -186,9 +187,9 @@ class OutcomesTest {
     c.does(option.equals("none") ? c.done("tell") : OPENING);
 
     assertThat(ReviewProgress.withoutClockOrPhase(c.review()).stages())
-        .last()
-        .extracting(ReviewStage::name, ReviewStage::state)
-        .containsExactly("Review", ReviewStage.State.NOT_NEEDED);
+        .filteredOn(stage -> stage.name().equals("Review"))
+        .extracting(ReviewStage::state)
+        .isEqualTo(option.equals("none") ? List.of(ReviewStage.State.NOT_NEEDED) : List.of());
   }
 
   @Test

@@ -325,10 +325,16 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ProtectionEvent.ProtectionsRecorded.class,
                   ReviewEvent.CasePassedOn.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(UNRELEASED, ReviewEvent.ReviewContinued.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(RELEASE_1_2, ReviewEvent.ReviewEndedEarly.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
-          addedIn(UNRELEASED, MeetingEvent.AgendaOrdered.class, MeetingEvent.MeetingModeChanged.class).fallingBackTo(MeetingEvent.MeetingDetailsSet.class),
-addedIn(
+          addedIn(
+                  UNRELEASED,
+                  MeetingEvent.AgendaOrdered.class,
+                  MeetingEvent.MeetingModeChanged.class)
+              .fallingBackTo(MeetingEvent.MeetingDetailsSet.class),
+          addedIn(
                   UNRELEASED,
                   ProtectionEvent.ProtectionCarried.class,
                   ProtectionEvent.ProtectionReviewed.class)

@@ -208,6 +208,37 @@ class ReplacedReviewTest {
     assertThat(counted()).containsExactly("rapid-review");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "FULL,kent-police,true",
+    "FULL,county-council,false",
+    "RELEASE_1_2,kent-police,false"
+  })
+  void keeps_its_date_unless_someone_else_referred_it_or_the_client_is_older(
+      Strictness version, String agency, boolean kept) {
+    demo.clock.set(demo.clock.instant().plus(Duration.ofDays(9)));
+    ObjectNode request = openingRequest().put("agency", agency);
+    request.putArray("replaces").add(REVIEW);
+    done(send(request, version));
+
+    List<ReviewStatus> reviews = view(MANAGER).assessment().reviews();
+    assertThat(reviews.get(1).opened().day())
+        .isEqualTo(reviews.get(0).opened().day().plusDays(kept ? 0 : 9));
+    assertThat(counted()).containsExactly("rapid-review");
+  }
+
+  @Test
+  void keeps_its_date_if_it_is_replaced_only_later() {
+    demo.clock.set(demo.clock.instant().plus(Duration.ofDays(9)));
+    done(send(openingRequest().put("agency", "kent-police"), Strictness.FULL));
+    assertThat(view(MANAGER).assessment().reviews().stream().map(ReviewStatus::opened).distinct())
+        .hasSize(2);
+
+    done(execute(new ReviewCommand.EndReviewEarly(REVIEW, Optional.of("review-2"), "")));
+    assertThat(view(MANAGER).assessment().reviews().stream().map(ReviewStatus::opened).distinct())
+        .hasSize(1);
+  }
+
   private static ObjectNode openingRequest() {
     ObjectNode request = JsonNodeFactory.instance.objectNode();
     request.put("do", "open-review").put("type", "rapid-review").put("agency", "county-council");

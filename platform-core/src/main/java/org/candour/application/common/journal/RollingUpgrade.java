@@ -47,6 +47,7 @@ public final class RollingUpgrade {
   /** The kinds of entry that no release has yet. */
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
       Set.of(
+          ReviewEvent.ReviewContinued.class,
           MeetingEvent.AgendaOrdered.class,
           MeetingEvent.MeetingModeChanged.class,
           ProtectionEvent.ProtectionCarried.class,

@@ -51,7 +51,10 @@ public final class FullReviews {
       return true;
     }
     if (review.route().followsOn()) {
-      return isOfFollowOnType(review) || !canDecideOn(review, ReviewConcepts.FULL_OUTCOMES);
+      return review.route().followsDecisionToReview()
+          || isOfFollowOnType(review)
+          || !(review.concept().equals(ReviewConcepts.EXERCISE_TYPE)
+              || canDecideOn(review, ReviewConcepts.FULL_OUTCOMES));
     }
     return isOfFollowOnType(review)
         && (reported(review).isPresent()

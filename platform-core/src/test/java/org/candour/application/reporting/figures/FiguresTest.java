@@ -125,7 +125,14 @@ class FiguresTest {
     review.ended = Optional.of(SEPTEMBER);
     review.route =
         new ReviewSummary.Route(
-            false, false, false, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+            false,
+            false,
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
     assertThat(review.in(SECOND_YEAR)).containsOnly(CLOSED, REVIEWS_CONCLUDED);
   }
 
@@ -134,7 +141,14 @@ class FiguresTest {
     review.ended = Optional.of(SEPTEMBER);
     review.route =
         new ReviewSummary.Route(
-            false, false, false, Optional.empty(), Optional.empty(), review.ended, List.of());
+            false,
+            false,
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            review.ended,
+            List.of());
     assertThat(review.in(FIRST_YEAR)).containsOnly(REFERRALS, DECISIONS, OPEN, REVIEWS_UNDER_WAY);
     assertThat(review.in(SECOND_YEAR)).containsOnly(CLOSED, Measure.PASSED_ON);
   }

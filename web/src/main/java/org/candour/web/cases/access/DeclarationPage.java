@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.rule.Sentence;
@@ -68,9 +69,16 @@ public record DeclarationPage(
     return review.type().name()
         + ", referred "
         + review.opened().displayText()
-        + " by "
-        + (review.agency().isEmpty()
-            ? Sentence.uncapitalise(Referrer.UNLISTED)
-            : view.framework().register().agencyName(review.agency()));
+        + referrer(review, view);
+  }
+
+  /** A later review that a decision opened has no referrer of its own. */
+  private static String referrer(ReviewStatus review, CaseView view) {
+    if (!review.agency().isEmpty()) {
+      return " by " + view.framework().register().agencyName(review.agency());
+    }
+    return review.review().equals(ReviewEvent.ReviewOpened.FIRST)
+        ? " by " + Sentence.uncapitalise(Referrer.UNLISTED)
+        : "";
   }
 }

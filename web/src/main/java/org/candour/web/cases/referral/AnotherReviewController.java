@@ -8,18 +8,23 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.ReferralDraftService;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.Ids;
 import org.candour.application.people.auth.FormDraftService;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractPageController;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -34,7 +39,7 @@ public class AnotherReviewController extends AbstractPageController {
 
   @GET
   public Response types() {
-    AnotherReviewChannel channel = channel();
+    AnotherReviewChannel channel = channel(openCase());
     CaseView view = channel.view();
     Caller caller = view.caller();
     ReviewTypeChoicePage page =
@@ -54,7 +59,10 @@ public class AnotherReviewController extends AbstractPageController {
   @GET
   @Path("{type}")
   public Response form(@PathParam("type") String type) {
-    return journey(type).begin();
+    CaseView view = openCase();
+    return DecidedOpeningPage.of(view, type)
+        .map(page -> page.flow(view).show())
+        .orElseGet(() -> journey(view, type).begin());
   }
 
   @GET
@@ -76,17 +84,35 @@ public class AnotherReviewController extends AbstractPageController {
     return journey(type).post(section, data);
   }
 
-  /** Takes the single page of release 1.1.0, and shows its answers for checking. */
+  /**
+   * Opens a review that is already decided, or shows the single page of release 1.1.0 for checking.
+   */
   @POST
   @Path("{type}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   public Response check(@PathParam("type") String type, FormData data) {
-    return journey(type).checkWhole(data);
+    if (!data.is("decided", "yes")) {
+      return journey(type).checkWhole(data);
+    }
+    CaseView view = openCase();
+    var command =
+        new ReviewCommand.OpenReview(type, Appointment.NO_AGENCY, Map.of(), Map.of())
+            .replacing(Set.of());
+    return DecidedOpeningPage.of(view, type)
+        .map(
+            page ->
+                page.flow(view)
+                    .submit(data, onCase(() -> command), page.back(), FlashMessage.OPENED))
+        .orElseGet(() -> PageResponses.redirectTo(CaseHeader.url(view)));
   }
 
   private ReferralJourney journey(String type) {
-    AnotherReviewChannel channel = channel();
+    return journey(openCase(), type);
+  }
+
+  private ReferralJourney journey(CaseView view, String type) {
+    AnotherReviewChannel channel = channel(view);
     return new ReferralJourney(
         channel,
         ReferralForm.blank(type, channel.view().caller(), Optional.of(channel.view())),
@@ -94,7 +120,7 @@ public class AnotherReviewController extends AbstractPageController {
         clock.instant());
   }
 
-  private AnotherReviewChannel channel() {
-    return new AnotherReviewChannel(openCase(), drafts, caseDrafts, caseService);
+  private AnotherReviewChannel channel(CaseView view) {
+    return new AnotherReviewChannel(view, drafts, caseDrafts, caseService);
   }
 }

@@ -1,0 +1,120 @@
+package org.candour.web.cases.referral;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.done;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.referral.PublicReferralView;
+import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PublicReferralCommand;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.deploy.RenderedPages;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.validation.Strictness;
+import org.candour.web.cases.ReferralSummary;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormPage;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A referral that goes to another type of review")
+class JoinedReviewsTest {
+  private static final String ACCOUNT = "She was found alone.";
+  @AutoClose private static final InstallationFixture installation = InstallationFixture.create();
+  private final ReferralDesk desk = new ReferralDesk(installation);
+  private String referral;
+
+  @BeforeEach
+  void isReceivedAndWaits() {
+    desk.changePolicy(
+        "\nreviews:",
+        """
+
+        reviews:
+          local:
+            name: Local look
+            concept: local review
+            rule: NS-G-01
+            referral: { rule: NS-G-01, asks: { where: { name: Where?, takes: short text, rule: NS-G-01 } } }
+            steps:
+              decide: { decision: What next, who: manager, rule: NS-G-01, options: { none: No review, hold: Hold a review }, if they disagree: not set }
+              open: { duty: Full review opened, task: Open the full review, who: manager, after: [{ decide: hold }], rule: NS-G-01, done by opening: full, decided as: go }
+          full:
+            name: Full review
+            concept: learning review
+            rule: NS-G-01
+            referral: { rule: NS-G-01, asks: { need: { name: Why is it needed?, takes: text, rule: NS-G-01 } } }
+            steps:
+              scope: { decision: Scope, who: manager, rule: NS-G-01, options: { go: Go ahead, stop: Stop }, if they disagree: not set }
+              hold: { duty: Held, who: director, after: [{ scope: go }], rule: NS-G-01 }
+        """);
+    referral = done(desk.send(desk.answers(ACCOUNT).with("policy", "2"))).reference();
+    desk.clock.set(desk.clock.instant().plus(Duration.ofDays(9)));
+  }
+
+  private Outcome<PublicReferralView> acceptAs(String type) {
+    return desk.execute(
+        "mo",
+        new PublicReferralCommand.AcceptReferral(referral, Optional.empty(), Optional.of(type)));
+  }
+
+  @Test
+  void is_accepted_as_the_type_that_the_manager_chooses_with_its_date_and_answers() {
+    var page = new ReceivedReferralPage(desk.view("mo", referral), List.of(), true);
+    assertThat(
+            RenderedPages.html(
+                FormFlow.of(
+                        form ->
+                            new FormPage(
+                                "cases/referral/received.vm", Page.plain("Referral"), page))
+                    .show()))
+        .contains("name=\"accept-as\"", "Local look");
+    assertThat(acceptAs("unknown").toString()).contains("Select one of your own types of review");
+
+    CaseView view = desk.caseOf(acceptAs("local"));
+
+    ReviewStatus review = view.assessment().reviews().get(0);
+    assertThat(review.type().id()).isEqualTo("local");
+    assertThat(review.opened().start()).isEqualTo(ReferralDesk.START);
+    assertThat(view.history().toString()).contains(ACCOUNT);
+  }
+
+  @Test
+  void opens_the_next_review_with_no_form_and_shows_its_readers_the_decision() {
+    TenantUser mo = desk.user("mo");
+    CaseView view = desk.caseOf(acceptAs("local"));
+    String reference = view.reference();
+    assertThat(DecidedOpeningPage.of(view, "full")).isEmpty();
+    desk.onCase(mo, reference, new DecisionCommand.Decide("review-1", "decide", "hold", Map.of()));
+    view = desk.view(mo, reference);
+    assertThat(
+            RenderedPages.html(DecidedOpeningPage.of(view, "full").orElseThrow().flow(view).show()))
+        .contains("Open the full review", "Open the review");
+    var open = new ReviewCommand.OpenReview("full", "", Map.of(), Map.of());
+    assertThat(desk.casework.cases().execute(mo, reference, open, NOW.with(Strictness.RELEASE_1_2)))
+        .isInstanceOf(Outcome.Refused.class);
+
+    desk.onCase(mo, reference, open);
+
+    CaseView read = desk.view(desk.user("dee"), reference);
+    assertThat(read.reads("review-1")).isTrue();
+    assertThat(read.referrals().all()).hasSize(1);
+    ReviewStatus next = read.assessment().reviews().get(1);
+    assertThat(next.step("scope").orElseThrow().outcome()).contains("go");
+    assertThat(next.opened().start()).isEqualTo(ReferralDesk.START);
+    assertThat(ReferralSummary.of(next, read, "").toString()).contains("Larch House");
+  }
+}

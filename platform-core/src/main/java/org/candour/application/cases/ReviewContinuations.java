@@ -1,0 +1,96 @@
+package org.candour.application.cases;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.journal.RollingUpgrade;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.ReviewEvent.ReviewContinued;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.pathway.Referrer;
+import org.candour.engine.assessment.ReviewChain;
+import org.candour.engine.progress.DecidedOpening;
+import org.candour.engine.referrals.CaseReferrals;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.Strictness;
+
+/**
+ * Works out when a review continues an earlier one's referral. It never does for an API version
+ * before 2027-01-04, whose clients expect each review to have its own dates and decision.
+ */
+record ReviewContinuations(CommandContext context, CaseRow row, Journal journal) {
+
+  /** An opening with no referrer and no answers carries out a decision, if one is waiting. */
+  Optional<ReviewContinued> decided(String review, ReviewCommand.OpenReview command) {
+    if (!isCurrentClient() || !command.agency().isEmpty() || !command.answers().isEmpty()) {
+      return Optional.empty();
+    }
+    return context
+        .caller()
+        .framework()
+        .pathway(command.type())
+        .flatMap(type -> DecidedOpening.owed(context.load(row).assessment(), type))
+        .map(
+            owed ->
+                new ReviewContinued(review, owed.review().review(), Optional.of(owed.outcome())));
+  }
+
+  /** The same as {@link #replacing}, for a review that is already in the case. */
+  Optional<ReviewContinued> replacingLater(String review, String replaced) {
+    return journal
+        .activeEntries(ReviewOpened.class)
+        .filter(entry -> entry.entry().metadata().basis() == EntryBasis.ACT)
+        .map(entry -> (ReviewOpened) entry.event())
+        .filter(opened -> opened.review().equals(review))
+        .filter(opened -> !ReviewChain.in(journal).links().containsKey(review))
+        .findFirst()
+        .flatMap(opened -> replacing(opened, List.of(replaced)));
+  }
+
+  /**
+   * A replacement keeps the referral's date, unless a further referral caused it: one of its type
+   * was added to the case, or it came from someone else. While an older node is serving, it has its
+   * own date.
+   */
+  Optional<ReviewContinued> replacing(ReviewOpened next, List<String> replaced) {
+    if (replaced.isEmpty()
+        || !isCurrentClient()
+        || !context.caller().canManageCases()
+        || RollingUpgrade.refuses(ReviewContinued.class, context.tx())
+        || new CaseReferrals(journal, context.data().history().versions())
+            .all().stream()
+                .anyMatch(sent -> !sent.openedReview() && sent.type().equals(next.type()))) {
+      return Optional.empty();
+    }
+    List<ReviewOpened> earlier =
+        journal
+            .active(ReviewOpened.class)
+            .takeWhile(opened -> !opened.review().equals(next.review()))
+            .toList();
+    ReviewChain chain = ReviewChain.in(journal);
+    return earlier.stream()
+        .map(ReviewOpened::review)
+        .filter(replaced::contains)
+        .filter(
+            id ->
+                earlier.stream()
+                    .anyMatch(
+                        first ->
+                            first.review().equals(chain.first(id)) && hasSameReferrer(first, next)))
+        .findFirst()
+        .map(id -> new ReviewContinued(next.review(), id, Optional.empty()));
+  }
+
+  private static boolean hasSameReferrer(ReviewOpened first, ReviewOpened next) {
+    return first.agency().equals(next.agency())
+        && (!first.agency().isEmpty()
+            || Referrer.detail(first.answers(), Referrer.ORGANISATION)
+                .equals(Referrer.detail(next.answers(), Referrer.ORGANISATION)));
+  }
+
+  private boolean isCurrentClient() {
+    return context.options().strictness().includes(Strictness.FULL);
+  }
+}
