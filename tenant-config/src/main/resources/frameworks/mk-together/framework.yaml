@@ -17,6 +17,7 @@ changes: >-
   A chronology no longer asks whether an event is key.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
+  A rapid review that chooses a Collaborative Learning Exercise now opens one. We assume that the chair of the Review Group need not accept it again.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -1221,6 +1222,7 @@ reviews:
             level: remind
             by: day 15
             of: referral
+      exercise-opened: { duty: Collaborative Learning Exercise opened, task: Open the Collaborative Learning Exercise, done: Collaborative Learning Exercise opened, who: mk-together-team, stage: Decision, after: [{ recommendation: cle }, outcome-to-review-group], rule: MK-G-10, done by opening: learning-exercise, decided as: accepted }
       log-copied:
         duty: Rapid review log copied
         task: Send a copy of the rapid review log
@@ -1885,6 +1887,7 @@ reviews:
         tells: review-group
         notice says: A rapid review has reached an outcome.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
+      exercise-opened: { duty: Collaborative Learning Exercise opened, task: Open the Collaborative Learning Exercise, done: Collaborative Learning Exercise opened, who: mk-together-team, stage: Decision, after: [{ recommendation: cle }, outcome-to-review-group], rule: MK-G-10, done by opening: learning-exercise, decided as: accepted }
       log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["The log is the panel's record of the rapid review and its outcome."] }
       communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["This is for their information. You do not need to wait for a reply."] }
       best-value:
@@ -2370,6 +2373,7 @@ reviews:
         tells: review-group
         notice says: A rapid review has reached an outcome.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
+      exercise-opened: { duty: Collaborative Learning Exercise opened, task: Open the Collaborative Learning Exercise, done: Collaborative Learning Exercise opened, who: mk-together-team, stage: Decision, after: [{ recommendation: cle }, outcome-to-review-group], rule: MK-G-10, done by opening: learning-exercise, decided as: accepted }
       log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["The log is the panel's record of the rapid review and its outcome."] }
       communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["This is for their information. You do not need to wait for a reply."] }
       review-panel:

@@ -103,7 +103,8 @@ final class CaseDiary {
     tallied.signedOff = signedOff(review);
     Optional<LocalDate> passedOn = state.assessment().closure().flatMap(CaseClosure::passedOn);
     tallied.passedOn = passedOn.orElse(TalliedReview.NEVER);
-    tallied.closed = Collections.min(List.of(closed(review, today), tallied.passedOn));
+    tallied.closed =
+        Collections.min(List.of(closed(lastInChain(state, review), today), tallied.passedOn));
     tallied.delays =
         review.delays().stream().map(delay -> passedOn.map(delay::endedBy).orElse(delay)).toList();
     noteChoices(state, review);
@@ -237,6 +238,20 @@ final class CaseDiary {
     return status.step().questions().stream().filter(ask -> ask.document().signsOff().isPresent());
   }
 
+  /** A referral stays open until the last review that its decision led to has ended. */
+  private static ReviewStatus lastInChain(CaseState state, ReviewStatus review) {
+    return state
+        .file()
+        .journal()
+        .active(ReviewEvent.ReviewContinued.class)
+        .filter(link -> link.from().equals(review.review()))
+        .flatMap(link -> state.assessment().review(link.review()).stream())
+        .filter(next -> !next.isSetAside())
+        .findFirst()
+        .map(next -> lastInChain(state, next))
+        .orElse(review);
+  }
+
   private LocalDate closed(ReviewStatus review, LocalDate today) {
     if (review.closed().isPresent()) {
       return Collections.min(List.of(tallied.closed, today));
@@ -270,6 +285,16 @@ final class CaseDiary {
     tallied.limitedBy(FirstLimit.of(review));
     tallied.clocks = () -> ClockSpan.of(review);
     tallied.concerns = concerns(state, state.assessment().reviews().get(0));
+    tallied.missedLater =
+        state
+            .file()
+            .journal()
+            .active(ReviewEvent.ReviewContinued.class)
+            .flatMap(link -> state.assessment().review(link.review()).stream())
+            .map(
+                later ->
+                    passed(later, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)))
+            .toList();
   }
 
   /** A case that is passed on keeps the due dates that it had then. */

@@ -62,7 +62,9 @@ final class Plot {
 
   List<String> preferred(ReviewType type, Step step, List<String> ids) {
     boolean back = ids.stream().anyMatch(id -> goesBack(step, id)) && setback();
-    Comparator<String> order = Comparator.comparing(id -> goesBack(step, id) != back);
+    Comparator<String> order =
+        Comparator.comparing((String id) -> goesBack(step, id) != back)
+            .thenComparing(id -> opensAnother(type, step, id));
     List<String> outcomes =
         (depth == Depth.DEEP || depth == Depth.LEARNING) && step instanceof Step.Obligation
             ? new ArrayList<>(ids)
@@ -78,6 +80,14 @@ final class Plot {
           case DEEP -> order.thenComparingLong(id -> -work(type, step, id));
         });
     return favourite(ids).map(List::of).orElse(outcomes);
+  }
+
+  /** The checks of single rows expect one review in a case, so only a favourite opens another. */
+  private static boolean opensAnother(ReviewType type, Step step, String outcome) {
+    return type.steps().stream()
+        .filter(later -> later.opens().isPresent())
+        .flatMap(later -> later.guard().prerequisites())
+        .anyMatch(after -> after.step().equals(step.id()) && after.outcomes().contains(outcome));
   }
 
   private static boolean isLearningReview(Step step, String outcome) {

@@ -39,6 +39,12 @@ record StepWork(Visit visit) {
   }
 
   private Optional<String> onOwnPage(Step.Obligation duty) {
+    if (duty.decidedAs().isPresent()) {
+      visit.execute(
+          new ReviewCommand.OpenReview(duty.opens().orElseThrow(), "", Map.of(), Map.of())
+              .replacing(Set.of()));
+      return Optional.of("review opened");
+    }
     if (duty.publishes().isPresent()
         && ReleaseStatus.of(visit.task().review(), duty.id(), visit.view().history())
             .editions()
