@@ -2043,7 +2043,8 @@ components:
         stage: { description: Absent if the review is completed or its framework has no stages. }
         outcome: { description: The id of the option that was decided. }
         returnsRequested: { description: The number of agencies in the latest request for returns. }
-        phase: { description: "What the review has become, such as a practice review that is being drafted." }
+        name: { description: "What the review is called. It follows the outcome, if the caller may know that." }
+        phase: { description: "What the review has become, such as a practice review that is being drafted. Without a phase in the policy, it is the name that the outcome gave the review." }
     OpenBusiness:
       x-record: org.candour.api.work.business.GroupsResponse
     BusinessGroup:
@@ -3304,6 +3305,7 @@ components:
     Review:
       x-record: org.candour.api.cases.ReviewResponse
       properties:
+        name: { description: "What the review is called. It follows the outcome, if the caller may know that." }
         delays: { description: Oldest first. Empty unless the caller reads the review in full. }
         delayReason: { description: The reason for the open delay. }
         framework: { description: The framework version that the review uses. }
@@ -3327,7 +3329,7 @@ components:
       properties:
         stages:
           description: "The stages in order. Empty if the review has none. A stage for agreeing actions is left out if none of its steps applies, because any review can have actions."
-        phase: { description: "What the review has become, such as a practice review that is being drafted." }
+        phase: { description: "What the review has become, such as a practice review that is being drafted. Without a phase in the policy, it is the name that the outcome gave the review." }
     ProgressStage:
       x-record: org.candour.api.cases.ProgressResponse$StageResponse
     ProgressOutcome:

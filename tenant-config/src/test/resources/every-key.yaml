@@ -252,7 +252,7 @@ reviews:
         of: referral
         extension: { by: panel, rule: WS-A-01 }
         options:
-          review: { name: A review, when: { fact: harmed }, rule: WS-A-01, counts as: statutory-review, reopens: notify, closes: no }
+          review: { name: A review, when: { fact: harmed }, rule: WS-A-01, counts as: statutory-review, called: Full review, reopens: notify, closes: no }
           none: Nothing
         if they disagree: up
         recommends: no

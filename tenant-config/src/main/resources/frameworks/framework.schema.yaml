@@ -66,11 +66,11 @@ x-key-groups:
   # Their values can name an agency, so a merger rewrites them.
   agency references: [agency, who, tells, vice, rotates, each of, of, answered by, by, day set by, opened by]
   # A change to one affects no case.
-  wording: [guidance, task, done, event, hint, otherwise, phase, clock, milestone]
+  wording: [guidance, task, done, event, hint, otherwise, phase, called, clock, milestone]
   # Lists whose order means something.
   ordered lists: [stages, facts, rotates, columns]
   # Skipped when a national rule is compared: they are presentation, or are compared on the parsed step.
-  neutral: [guidance, name, duty, decision, endorsement, task, done, event, hint, words, stage, stages, clock, phase, milestone,
+  neutral: [guidance, name, duty, decision, endorsement, task, done, event, hint, words, stage, stages, clock, phase, called, milestone,
     concept, counts as, otherwise, report, register, columns, reference prefix, reminders, notice says, template,
     prefill, means, yes if, leads to, measured by, also carries, recommended quorum, if they disagree, after, after one of, deputy, places, agenda]
   # Adding one relaxes a rule.
@@ -84,7 +84,7 @@ x-key-groups:
   added in 1 2: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation,
     done by opening]
   # The same for every release so far. A word that a policy may also use as an id follows its parent and a full stop.
-  unreleased: [decided as, report.summary]
+  unreleased: [called, decided as, report.summary]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -3873,10 +3873,9 @@ $defs:
         examples: ['[other-panel]']
       phase:
         title: Phase that begins with this step
-        description: What the case shows in place of its type of review from when this step opens, until a later step with a
-          phase opens.
+        description: The status of a matter, such as an audit, from when this step opens until a later step with a phase opens.
         $ref: '#/$defs/text'
-        examples: ['Practice review, drafting']
+        examples: [Drafting]
     required: [who, rule]
     allOf:
       - $ref: '#/$defs/rule keys'
@@ -4451,6 +4450,12 @@ $defs:
         description: The kind of statutory review that follows, for comparison with other partnerships.
         enum: [child review, adult review, domestic abuse death review, another statutory review]
         examples: [adult review]
+      called:
+        title: What is the review then called?
+        x-first: true
+        description: The review's name once this outcome is in effect. Leave it out to keep the name of the type of review.
+        $ref: '#/$defs/text'
+        examples: [Safeguarding Adult Review]
       reopens:
         title: Which steps are then repeated?
         x-names: [steps]

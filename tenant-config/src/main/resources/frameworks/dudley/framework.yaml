@@ -12,6 +12,7 @@ changes: >-
   Reporting progress every three months, and a delay every month, are now targets, so they are never late.
   Terms of reference, further information, interviews and management reviews are no longer needed once the report is signed off. Nor are a case file audit's returns once its plan is agreed.
   Page 1 of the report says whether there was abuse or neglect, and whether a national review is needed.
+  A review takes its name from the decision, and no longer from its phases.
   A chronology no longer asks whether an event is key.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
@@ -533,8 +534,8 @@ reviews:
             closed office days count: yes
             of: council-aware
         options:
-          cspr: { name: Child safeguarding practice review, counts as: statutory-review, leads to: child review }
-          alternative: { name: Alternative review or audit, counts as: learning-review }
+          cspr: { name: Child safeguarding practice review, called: Child safeguarding practice review, counts as: statutory-review, leads to: child review }
+          alternative: { name: Alternative review or audit, called: Alternative review or audit, counts as: learning-review }
           none: { name: No review, counts as: no-further-action }
         if they disagree: not set
         asks:
@@ -662,7 +663,6 @@ reviews:
         done: Reviewer commissioned
         who: safeguarding-partner
         appoints: practice-reviewer
-        phase: Child Safeguarding Practice Review, commissioning
         stage: Review
         after: [{ rapid-review: cspr }, national-panel]
         rule: DU-I-02
@@ -752,7 +752,6 @@ reviews:
         newly required: yes
         rule: DU-M-06
         guidance: ["Use the standard template. Mark the draft as unpublished, and do not share it with practitioners or the public."]
-        phase: Child Safeguarding Practice Review, drafting
         asks:
           review-report:
             name: Review report
@@ -807,7 +806,6 @@ reviews:
         done: Practice review report published
         event: the report was published
         who: safeguarding-partner
-        phase: Child Safeguarding Practice Review, publication
         stage: Publication
         clock: Publication due
         milestone: Publish
@@ -1145,7 +1143,7 @@ reviews:
             of: sar-recommendation
         options:
           sar: { name: Safeguarding Adult Review, counts as: statutory-review, leads to: adult review }
-          discretionary-sar: { name: Discretionary Safeguarding Adult Review, counts as: [learning-review, discretionary-statutory-review] }
+          discretionary-sar: { name: Discretionary Safeguarding Adult Review, called: Discretionary Safeguarding Adult Review, counts as: [learning-review, discretionary-statutory-review] }
           other-steps:
             name: Other steps
             counts as: learning-review
@@ -1256,7 +1254,6 @@ reviews:
         event: the reviewers were commissioned
         who: business-manager
         appoints: sar-reviewer
-        phase: Safeguarding Adult Review, commissioning
         stage: Review
         milestone: Reviewers
         after: [{ sar-decision: [sar, discretionary-sar] }]
@@ -1356,7 +1353,6 @@ reviews:
         done: Individual management reviews requested
         event: individual management reviews were requested
         who: business-manager
-        phase: Safeguarding Adult Review, gathering information
         stage: Review
         requests: imrs-returned
         after: [first-meeting]
@@ -1429,7 +1425,6 @@ reviews:
         done: Draft report and summary presented to the SAR Panel
         event: the draft final report was presented to the SAR Panel
         who: sar-reviewer
-        phase: Safeguarding Adult Review, drafting
         stage: Review
         milestone: Draft report
         after: [terms-of-reference, imrs-asked]
@@ -1510,7 +1505,6 @@ reviews:
         on: final-draft
         after: [{ final-draft: recommended }]
         who: sar-committee
-        phase: Safeguarding Adult Review, sign-off
         stage: Review
         rule: DU-I-07
         limits:
@@ -1611,7 +1605,6 @@ reviews:
         done: Progress reported to the Board
         who: sar-panel
         also carries: [DU-Q-02]
-        phase: Safeguarding Adult Review, action plan
         stage: Actions
         after: [actions-agreed]
         rule: DU-N-01
@@ -1658,7 +1651,6 @@ reviews:
         done: Publication decision recorded
         event: the partnership agreed to publication
         who: dspp-executive
-        phase: Safeguarding Adult Review, publication
         stage: Publication
         after: [sab-sign-off]
         rule: DU-I-09

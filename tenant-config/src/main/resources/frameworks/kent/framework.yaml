@@ -11,6 +11,7 @@ changes: >-
   Page 1 of the report says whether there was abuse or neglect, whether any impairment is likely to be long-term and whether a national review is needed.
   The report's analysis starts empty, and no longer with the referrer's questions.
   The reasons for a decision also say why there is no further learning, which is no longer a separate question.
+  A review takes its name from the decision, and no longer from its phases.
   A chronology no longer asks whether an event is key.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
@@ -552,8 +553,8 @@ reviews:
             by: day 14
             of: referral
         options:
-          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
-          alternative: { name: Alternative learning review, counts as: learning-review }
+          lcspr: { name: Local child safeguarding practice review, called: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
+          alternative: { name: Alternative learning review, called: Alternative learning review, counts as: learning-review }
           none: { name: No review, counts as: no-further-action }
         if they disagree: group-disagreement
         asks:
@@ -712,7 +713,6 @@ reviews:
         who: safeguarding-partner
         guidance: ["The safeguarding partners supervise the review's progress and quality. Once a reviewer is appointed, put any request to them in writing.", "If you replace the reviewer of a practice review, notify the national Panel."]
         appoints: independent-reviewer
-        phase: Local review, commissioning
         stage: Review
         after: [{ decision: [lcspr, alternative] }]
         rule: KE-B-04
@@ -893,7 +893,6 @@ reviews:
         done: Final report completed
         event: the final report was completed
         who: rapid-review-group
-        phase: Local review, drafting
         stage: Review
         after: [reviewer-commissioned, { report-sign-off: signed-off }]
         rule: KE-G-12
@@ -945,7 +944,6 @@ reviews:
         makes: actions
         in place of: [every-recommendation]
         action types: { single-agency: Single-agency, multi-agency: Multi-agency }
-        phase: Local review, action plan
         stage: Actions
         after: [recommendations-made]
         rule: KE-N-03
@@ -1004,7 +1002,6 @@ reviews:
         done: Publication decision recorded
         event: the group decided on publication
         who: rapid-review-group
-        phase: Local review, publication
         stage: Publication
         after: [final-report]
         rule: KE-P-01
@@ -1287,8 +1284,8 @@ reviews:
         stage: Decision
         rule: KE-I-08
         options:
-          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
-          alternative: { name: Alternative learning review, counts as: learning-review }
+          lcspr: { name: Local child safeguarding practice review, called: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
+          alternative: { name: Alternative learning review, called: Alternative learning review, counts as: learning-review }
           none: { name: No review, counts as: no-further-action }
         if they disagree: not set
         set by case: The framework does not set a deadline.
@@ -1325,7 +1322,6 @@ reviews:
         who: safeguarding-partner
         guidance: ["The safeguarding partners supervise the review's progress and quality. Once a reviewer is appointed, put any request to them in writing.", "If you replace the reviewer of a practice review, notify the national Panel."]
         appoints: independent-reviewer
-        phase: Local review, commissioning
         stage: Review
         after: [{ decision: [lcspr, alternative] }]
         rule: KE-B-04
@@ -1488,7 +1484,6 @@ reviews:
         done: Final report completed
         event: the final report was completed
         who: practice-review-group
-        phase: Local review, drafting
         stage: Review
         after: [reviewer-commissioned, { report-sign-off: signed-off }]
         rule: KE-G-12
@@ -1534,7 +1529,6 @@ reviews:
         makes: actions
         in place of: [every-recommendation]
         action types: { single-agency: Single-agency, multi-agency: Multi-agency }
-        phase: Local review, action plan
         stage: Actions
         after: [recommendations-made]
         rule: KE-N-03
@@ -1580,7 +1574,6 @@ reviews:
         done: Publication decision recorded
         event: the group decided on publication
         who: practice-review-group
-        phase: Local review, publication
         stage: Publication
         after: [final-report]
         rule: KE-P-01

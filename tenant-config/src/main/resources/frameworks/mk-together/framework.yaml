@@ -14,6 +14,7 @@ changes: >-
   Page 1 of the report says whether there was abuse or neglect, and whether a national review is needed.
   Good practice has its own section in the report, after the analysis.
   The reasons for the panel's recommendation also say why there is no further learning, which is no longer a separate question.
+  A review takes its name from the decision, and no longer from its phases.
   A chronology no longer asks whether an event is key.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
@@ -1125,7 +1126,7 @@ reviews:
             of: referral
             extension: none
         options:
-          lcspr: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
+          lcspr: { name: Local child safeguarding practice review, called: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
           cle: { name: Collaborative Learning Exercise, counts as: learning-exercise }
           nfa: { name: No further action, counts as: no-further-action }
           learning-complete: { name: The rapid review has captured all the learning, counts as: learning-complete }
@@ -1284,7 +1285,6 @@ reviews:
         task: Consider the candidates and their quotes
         done: Quotes considered for best value
         who: review-group
-        phase: Local child safeguarding practice review, commissioning
         stage: Review
         when: { figure: candidates, at least: 1 }
         any number of times: yes
@@ -1305,7 +1305,6 @@ reviews:
         event: the reviewer was appointed
         who: mk-together-team
         appoints: independent-reviewer
-        phase: Local child safeguarding practice review, commissioning
         stage: Review
         after: [{ recommendation: lcspr }, outcome-to-review-group, best-value]
         rule: MK-B-09
@@ -1421,7 +1420,6 @@ reviews:
         done: Draft report submitted
         guidance: ["Identify improvements to systems and practice, and good practice. Do not blame individuals."]
         who: independent-reviewer
-        phase: Local child safeguarding practice review, drafting
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         newly required: yes
@@ -1476,7 +1474,6 @@ reviews:
         makes: actions
         in place of: [smart]
         action types: { single-agency: Single-agency, multi-agency: Multi-agency }
-        phase: Local child safeguarding practice review, action plan
         stage: Actions
         after: [final-report]
         rule: MK-I-10
@@ -1540,7 +1537,6 @@ reviews:
         done: Approach to testing agreed
         event: the Assurance Group decided what to test
         who: assurance
-        phase: Local child safeguarding practice review, checking impact
         stage: Impact
         after: [progress-reported]
         rule: MK-I-12
@@ -1563,7 +1559,6 @@ reviews:
         done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
-        phase: Local child safeguarding practice review, publication
         stage: Publication
         after: [final-report]
         rule: MK-G-17
@@ -1830,8 +1825,8 @@ reviews:
               cites: Thresholds, Appendix 2
               level: refuse
         options:
-          sar: { name: Safeguarding Adult Review, counts as: statutory-review, leads to: adult review }
-          joint-review: { name: Joint review with the domestic homicide review, when: { fact: domestic-death, if not known: no }, rule: SP-G-03, counts as: [statutory-review, joint-review], leads to: adult review }
+          sar: { name: Safeguarding Adult Review, called: Safeguarding Adult Review, counts as: statutory-review, leads to: adult review }
+          joint-review: { name: Joint review with the domestic homicide review, called: Joint review with the domestic homicide review, when: { fact: domestic-death, if not known: no }, rule: SP-G-03, counts as: [statutory-review, joint-review], leads to: adult review }
           cle:
             name: Collaborative Learning Exercise
             counts as: learning-exercise
@@ -1895,7 +1890,6 @@ reviews:
         task: Consider the candidates and their quotes
         done: Quotes considered for best value
         who: review-group
-        phase: Safeguarding Adult Review, commissioning
         stage: Review
         when: { figure: candidates, at least: 1 }
         any number of times: yes
@@ -1912,7 +1906,6 @@ reviews:
         event: the reviewer was appointed
         who: mk-together-team
         appoints: independent-reviewer
-        phase: Safeguarding Adult Review, commissioning
         stage: Review
         after: [{ recommendation: sar }, outcome-to-review-group, best-value]
         rule: MK-B-09
@@ -2017,7 +2010,6 @@ reviews:
         done: Draft report submitted
         guidance: ["Identify improvements to systems and practice, and good practice. Do not blame individuals."]
         who: independent-reviewer
-        phase: Safeguarding Adult Review, drafting
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         newly required: yes
@@ -2091,7 +2083,6 @@ reviews:
         makes: actions
         in place of: [smart]
         action types: { single-agency: Single-agency, multi-agency: Multi-agency }
-        phase: Safeguarding Adult Review, action plan
         stage: Actions
         after one of: [final-report, joint-sign-off]
         rule: MK-I-10
@@ -2138,7 +2129,6 @@ reviews:
         done: Approach to testing agreed
         event: the Assurance Group decided what to test
         who: assurance
-        phase: Safeguarding Adult Review, checking impact
         stage: Impact
         after: [progress-reported]
         rule: MK-I-12
@@ -2157,7 +2147,6 @@ reviews:
         done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
-        phase: Safeguarding Adult Review, publication
         stage: Publication
         after: [final-report]
         rule: MK-G-17
@@ -2320,7 +2309,7 @@ reviews:
             of: referral
             extension: { by: lcrp, rule: MK-H-09 }
         options:
-          dhr: { name: Domestic Homicide Review, counts as: statutory-review, leads to: domestic abuse death review }
+          dhr: { name: Domestic Homicide Review, called: Domestic Homicide Review, counts as: statutory-review, leads to: domestic abuse death review }
           cle: { name: Collaborative Learning Exercise, counts as: learning-exercise }
           nfa: { name: No further action, counts as: no-further-action }
         if they disagree: domestic-homicide-threshold
@@ -2394,7 +2383,6 @@ reviews:
         task: Consider the candidates and their quotes
         done: Quotes considered for best value
         who: review-group
-        phase: Domestic Homicide Review, commissioning
         stage: Review
         when: { figure: candidates, at least: 1 }
         any number of times: yes
@@ -2411,7 +2399,6 @@ reviews:
         event: the reviewer was appointed
         who: mk-together-team
         appoints: independent-reviewer
-        phase: Domestic Homicide Review, commissioning
         stage: Review
         after: [{ recommendation: dhr }, outcome-to-review-group, best-value]
         rule: MK-B-09
@@ -2517,7 +2504,6 @@ reviews:
         done: Draft report submitted
         guidance: ["Identify improvements to systems and practice, and good practice. Do not blame individuals."]
         who: independent-reviewer
-        phase: Domestic Homicide Review, drafting
         stage: Review
         after: [{ terms-of-reference: agreed }, reviewer]
         newly required: yes
@@ -2562,7 +2548,6 @@ reviews:
         makes: actions
         in place of: [smart, actions-with-dasp]
         action types: { single-agency: Single-agency, multi-agency: Multi-agency, domestic-abuse-board: Held by the Domestic Abuse Strategic Partnership Board }
-        phase: Domestic Homicide Review, action plan
         stage: Actions
         after: [final-report]
         rule: MK-I-10
@@ -2626,7 +2611,6 @@ reviews:
         done: Approach to testing agreed
         event: the Assurance Group decided what to test
         who: assurance
-        phase: Domestic Homicide Review, checking impact
         stage: Impact
         after: [progress-reported]
         rule: MK-I-12
@@ -2645,7 +2629,6 @@ reviews:
         done: Final report considered by the partnership
         event: the partnership considered the report
         who: mktsp
-        phase: Domestic Homicide Review, publication
         stage: Publication
         after: [final-report]
         rule: MK-G-17

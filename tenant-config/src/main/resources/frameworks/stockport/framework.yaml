@@ -12,6 +12,7 @@ changes: >-
   Interviews are no longer needed once a Serious Case Review's sign-off is decided.
   Page 1 of the report gives the type of incident.
   The report's analysis no longer starts with the reason for the referral or the issues for the review. They move to what happened and to the decision.
+  A review takes its name from the decision, and no longer from its phases.
   A chronology no longer asks whether an event is key.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
@@ -440,8 +441,8 @@ reviews:
               - { within: 10 weeks, of: referral }
         options:
           scr-consideration: { name: Serious Case Review consideration, counts as: statutory-review-considered }
-          malr: { name: Multi-Agency Learning Review, counts as: learning-review }
-          other-form: { name: Review in another form, counts as: learning-review }
+          malr: { name: Multi-Agency Learning Review, called: Multi-Agency Learning Review, counts as: learning-review }
+          other-form: { name: Review in another form, called: Review in another form, counts as: learning-review }
           no-review: { name: No review, counts as: no-further-action }
         if they disagree: not set
         asks:
@@ -572,8 +573,8 @@ reviews:
         level: refuse
         assumed: The Independent Chair's agreement is needed for a Serious Case Review or another form of review. The panel can decide on a Multi-Agency Learning Review itself.
         options:
-          scr: { name: Serious Case Review, counts as: statutory-review, leads to: child review }
-          other-form: { name: Review in another form, counts as: learning-review }
+          scr: { name: Serious Case Review, called: Serious Case Review, counts as: statutory-review, leads to: child review }
+          other-form: { name: Review in another form, called: Review in another form, counts as: learning-review }
           no-scr: { name: No Serious Case Review, counts as: no-further-action }
         if they disagree: not set
         guidance: ["Scrutinise the panel's information and the Service Director's recommendation. A decision against a Serious Case Review goes to the national panel."]
@@ -592,7 +593,6 @@ reviews:
         task: Notify Ofsted and the national panel
         done: Ofsted and the national panel notified
         who: board-chair
-        phase: Serious Case Review, commissioning
         stage: Decision
         after: [{ chair-decision: scr }]
         rule: ST-K-01
@@ -608,7 +608,6 @@ reviews:
         event: the independent review was commissioned
         who: board-chair
         appoints: lead-reviewer
-        phase: Serious Case Review, commissioning
         stage: Review
         after: [{ chair-decision: scr }]
         rule: ST-B-04
@@ -680,7 +679,6 @@ reviews:
         after: [scr-scope-agreed]
         newly required: yes
         rule: ST-G-02
-        phase: Serious Case Review, drafting
         asks:
           scr-report:
             name: Serious Case Review report
@@ -714,7 +712,6 @@ reviews:
         done: Sign-off decision recorded
         event: the Board signed off the review
         who: safeguarding-board
-        phase: Serious Case Review, sign-off
         stage: Review
         after: [scr-conducted]
         rule: ST-I-06
@@ -736,7 +733,6 @@ reviews:
         task: Consider publication
         done: Publication considered
         who: board-chair
-        phase: Serious Case Review, publication
         stage: Publication
         after: [{ scr-sign-off: signed-off }]
         rule: ST-G-02
@@ -834,7 +830,6 @@ reviews:
         done: Dates, chronology template and terms of reference circulated
         event: the dates were circulated
         who: board-administrator
-        phase: Multi-Agency Learning Review, gathering information
         stage: Review
         after: [{ panel-decision: malr }]
         requests: chronologies
@@ -922,7 +917,6 @@ reviews:
         done: Case discussion held
         event: the discussion was held
         who: head-of-safeguarding
-        phase: Multi-Agency Learning Review, discussion
         stage: Review
         after: [dates-circulated, chronologies-combined]
         rule: ST-G-03
@@ -1018,7 +1012,6 @@ reviews:
         task: Report the findings to the Board
         done: Findings reported to the Board
         who: head-of-safeguarding
-        phase: Learning review, findings
         stage: Review
         after one of: [{ malr-sign-off: signed-off }, findings]
         rule: ST-K-04
@@ -1086,7 +1079,6 @@ reviews:
         done: Action plan circulated
         who: performance-manager
         makes: actions
-        phase: Learning review, action plan
         stage: Actions
         after one of: [{ malr-sign-off: signed-off }, findings]
         rule: ST-N-01

@@ -342,8 +342,8 @@ reviews:
         after: [panel-notified]
         rule: NA-C-10
         options:
-          local-review: { name: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
-          other-learning: { name: Alternative learning review, counts as: learning-review }
+          local-review: { name: Local child safeguarding practice review, called: Local child safeguarding practice review, counts as: statutory-review, leads to: child review }
+          other-learning: { name: Alternative learning review, called: Alternative learning review, counts as: learning-review }
           none: { name: No further review, counts as: no-further-action }
         if they disagree: not set
         limits:
@@ -408,7 +408,6 @@ reviews:
         done: Reviewer appointed
         who: safeguarding-partners
         appoints: independent-reviewer
-        phase: Local child safeguarding practice review, commissioning
         stage: Review
         after: [{ decision: local-review }]
         rule: NA-C-18
@@ -527,7 +526,6 @@ reviews:
         event: the report was completed
         who: business-manager
         done with: report-sign-off
-        phase: Local child safeguarding practice review, drafting
         stage: Review
         after: [reviewer-appointed, { report-sign-off: signed-off }]
         rule: NA-C-21
@@ -545,7 +543,6 @@ reviews:
         event: the report was sent
         who: business-manager
         guidance: ["Allow at least 7 working days between sending the report and publishing it."]
-        phase: Local child safeguarding practice review, publication
         stage: Publication
         milestone: To Panel
         after: [report]
@@ -776,7 +773,6 @@ reviews:
         done: Reviewer appointed
         who: adults-board
         appoints: independent-reviewer
-        phase: Safeguarding Adult Review, commissioning
         stage: Review
         after: [{ decision: adult-review }]
         rule: NA-A-07
@@ -895,7 +891,6 @@ reviews:
         event: the report was completed
         who: business-manager
         done with: report-sign-off
-        phase: Safeguarding Adult Review, drafting
         stage: Review
         clock: Report due
         milestone: Report
@@ -958,7 +953,6 @@ reviews:
         task: Publish the report
         done: Report published
         who: business-manager
-        phase: Safeguarding Adult Review, publication
         stage: Publication
         after: [{ publication-decision: publish }]
         rule: NA-A-13
@@ -1178,7 +1172,6 @@ reviews:
         event: the report was completed
         who: business-manager
         done with: report-sign-off
-        phase: Domestic abuse related death review, drafting
         stage: Review
         clock: Report due
         milestone: Report
@@ -1222,7 +1215,6 @@ reviews:
         event: the Home Office quality assured the report
         who: business-manager
         guidance: ["Send the report to the Home Office, and record this when it confirms that the report can be published."]
-        phase: Domestic abuse related death review, quality assurance
         stage: Review
         after: [report]
         rule: NA-D-10
@@ -1238,7 +1230,6 @@ reviews:
         done: Report and summary published
         event: the report was published
         who: business-manager
-        phase: Domestic abuse related death review, publication
         stage: Publication
         after: [quality-assured]
         publishes: { as: review, document: review-report }

@@ -74,6 +74,7 @@ class ErasedCopiesTest {
           Map.entry("open_task.owner_name", "text from the framework"),
           Map.entry("review_progress.stage", "text from the framework"),
           Map.entry("review_progress.phase_name", "text from the framework"),
+          Map.entry("review_progress.review_name", "text from the framework"),
           Map.entry("review_progress.outcome_name", "text from the framework"),
           Map.entry("review_progress.clock_caption", "text from the framework"),
           Map.entry("reading.capacity", "role names from the framework"),

@@ -67,7 +67,8 @@ class ProgressRepositoryTest {
         Optional.of(DAY),
         true,
         Optional.of(
-            new Delay(DelayKind.INQUEST, DAY, Optional.of(DAY.plusDays(9)), Optional.empty())));
+            new Delay(DelayKind.INQUEST, DAY, Optional.of(DAY.plusDays(9)), Optional.empty())),
+        "Name");
   }
 
   private static Task task(String step, String owes, Kind kind, Optional<Instant> due) {

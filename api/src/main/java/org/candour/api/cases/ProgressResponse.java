@@ -58,7 +58,8 @@ public record ProgressResponse(
   /** A task, named as on the home page. */
   public record NextTaskResponse(String step, String name, Optional<LocalDate> due) {}
 
-  static ProgressResponse of(ReviewProgress progress, Optional<Task> next) {
+  static ProgressResponse of(
+      ReviewProgress progress, Optional<String> called, Optional<Task> next) {
     return new ProgressResponse(
         progress.stages().stream().map(ProgressResponse::stage).toList(),
         progress.outcome().map(ProgressResponse::outcome),
@@ -67,7 +68,7 @@ public record ProgressResponse(
             task ->
                 new NextTaskResponse(
                     task.step(), task.name(), task.dueBefore().map(LondonTime::lastDay))),
-        progress.phase());
+        progress.phase().or(() -> called));
   }
 
   private static StageResponse stage(ReviewStage stage) {

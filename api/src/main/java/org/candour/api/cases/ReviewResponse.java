@@ -13,6 +13,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.NationalDeadline;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.tasks.VisibleTask;
 
@@ -20,6 +21,7 @@ import org.candour.engine.tasks.VisibleTask;
  * A review within a case: its criteria tests with their sub-conditions, its steps and the possible
  * next acts.
  *
+ * @param name what the caller calls it, which follows its outcome if they may know that
  * @param framework the framework version it uses
  * @param opened when its referral was received
  * @param agency the referring agency
@@ -33,6 +35,7 @@ import org.candour.engine.tasks.VisibleTask;
 public record ReviewResponse(
     String review,
     TypeResponse type,
+    String name,
     int framework,
     EventTime opened,
     String agency,
@@ -91,6 +94,7 @@ public record ReviewResponse(
         review.review(),
         new TypeResponse(
             review.type().id(), review.type().name(), RuleResponse.of(review.type().rule())),
+        ReviewName.of(review),
         review.version(),
         review.opened(),
         review.agency(),
@@ -107,6 +111,7 @@ public record ReviewResponse(
             ? Optional.of(
                 ProgressResponse.of(
                     ReviewProgress.of(review, view.assessment().about()),
+                    ReviewName.called(review),
                     VisibleTask.nextIn(review.review(), view.tasks(), view.assessment().about())))
             : Optional.empty());
   }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import jakarta.ws.rs.core.SecurityContext;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,6 +19,8 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.store.Store;
 import org.candour.application.messaging.mail.OutboxRepository;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.DateInput;
 import org.candour.web.common.form.ErrorSummary;
@@ -74,6 +79,17 @@ class OneMechanismTest {
     Predicate<JavaClass> writes = uses(CommandRunner.class).or(uses(Store.class));
     assertThat(classes(WEB, writes)).isEmpty();
     assertThat(classes(API, writes)).isEmpty();
+  }
+
+  @Test
+  void only_listed_classes_print_the_name_of_a_type() throws IOException {
+    try (InputStream list = getClass().getResourceAsStream("/type-names.txt")) {
+      assertThat(
+              classes(
+                  "", calls(ReviewType.class, "name").or(calls(ReviewSummary.class, "typeName"))))
+          .as("name a case's review with ReviewName, or add the class to type-names.txt")
+          .isSubsetOf(new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+    }
   }
 
   @Test

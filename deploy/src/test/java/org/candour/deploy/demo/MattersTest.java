@@ -250,8 +250,8 @@ class MattersTest {
                 .reviews()
                 .get(0)
                 .progress()
-                .phaseName())
-        .isEqualTo("Safeguarding Adult Review, commissioning");
+                .name())
+        .isEqualTo("Safeguarding Adult Review");
   }
 
   private static long panelMeetings(String review) {

@@ -15,7 +15,7 @@ import org.candour.config.tree.PolicyPath;
 import org.candour.domain.pathway.ReviewType;
 
 /** Adds two types of review to a template, from blank, with the builder's forms alone. */
-final class BuiltPolicy {
+public final class BuiltPolicy {
   private static final String GROUP = "who: safeguarding-partners";
 
   private EditablePolicy policy;
@@ -25,7 +25,7 @@ final class BuiltPolicy {
     policy = EditablePolicy.of(template).orElseThrow();
   }
 
-  static String from(String template) {
+  public static String from(String template) {
     BuiltPolicy built = new BuiltPolicy(template);
     built.addLocalReview(built.addPracticeCheck());
     return built.policy.yaml();

@@ -37,6 +37,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
@@ -213,6 +214,7 @@ final class ListComparison {
         row.phase() == ReviewProgressRow.Phase.COMPLETED,
         row.stage(),
         row.phaseName(),
+        row.name(),
         row.outcomeName(),
         row.clock().map(clock -> line(clock.caption(), clock.dueBefore())),
         row.returnsReceived() + " of " + row.returnsRequested());
@@ -224,7 +226,8 @@ final class ListComparison {
         review.review(),
         review.isFinished(),
         progress.currentStage().map(ReviewStage::name).orElse(""),
-        progress.phase().orElse(""),
+        progress.phase().or(() -> ReviewName.called(review)).orElse(""),
+        ReviewName.of(review),
         progress.outcome().map(ReviewOutcome::label).orElse(""),
         progress
             .clock()

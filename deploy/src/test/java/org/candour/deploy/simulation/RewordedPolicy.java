@@ -81,6 +81,7 @@ final class RewordedPolicy {
           "clock",
           "milestone",
           "phase",
+          "called",
           "stage",
           "stages",
           "or none");

@@ -58,6 +58,7 @@ import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
@@ -322,11 +323,19 @@ record MeetingViewBuilder(RequestContext request) {
         step.map(Step::name).orElse(item.step())
             + type(summary, item.review())
                 .filter(type -> joint && opens)
-                .map(type -> ": " + type.name())
+                .map(type -> ": " + reviewName(item).orElse(type.name()))
                 .orElse(""),
         opens,
         opens ? challenges(item) : List.of(),
         opens ? undeclared(item, attendees) : List.of());
+  }
+
+  private Optional<String> reviewName(ItemStanding item) {
+    LoadedCase file = request.load(item.caseId());
+    return AccessEngine.visibleTo(file.caseFile(), file.assessment(), request.person())
+        .assessment()
+        .review(item.review())
+        .map(ReviewName::of);
   }
 
   private List<PersonId> undeclared(ItemStanding item, List<PersonId> attendees) {

@@ -17,6 +17,7 @@ import org.candour.domain.rule.Rule;
  *     wording
  * @param leadsTo the statutory review that the framework says it leads to
  * @param effect its effect on the review
+ * @param called what the review is called once this outcome is in effect
  */
 public record DecisionOption(
     String id,
@@ -25,13 +26,26 @@ public record DecisionOption(
     Optional<Rule> rule,
     Set<String> concepts,
     Optional<StatutoryReview> leadsTo,
-    OutcomeEffect effect) {
+    OutcomeEffect effect,
+    Optional<String> called) {
   /** The concepts that lead to any full review. */
   public static final Set<String> FULL_OUTCOMES =
       Set.of("statutory-review", "discretionary-statutory-review", "learning-review");
 
   public DecisionOption {
     concepts = Set.copyOf(concepts);
+  }
+
+  /** Creates an option that gives the review no name. */
+  public DecisionOption(
+      String id,
+      String label,
+      Optional<Criterion> onlyWhen,
+      Optional<Rule> rule,
+      Set<String> concepts,
+      Optional<StatutoryReview> leadsTo,
+      OutcomeEffect effect) {
+    this(id, label, onlyWhen, rule, concepts, leadsTo, effect, Optional.empty());
   }
 
   /** Whether it decides nothing, so that its decision is taken again. */

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param clock the caption of the statutory clock that runs until it is completed; steps with the
  *     same caption share one clock
  * @param milestone the short label that marks its deadline on the clock
- * @param phase what the review is called from when this step opens
+ * @param phase a matter's status from when this step opens; no page shows a case review's
  * @param guidance sentences that are shown beside the work
  */
 public record StepLabels(

@@ -56,9 +56,10 @@ record AssessmentFilter(
    */
   Assessment apply(Assessment assessment, Set<Long> withheld) {
     boolean reads = reader.reads(ReviewType.OF_CASE);
+    NameDisclosure names = new NameDisclosure(caseFile, assessment, reader);
     List<ReviewStatus> reviews = new ArrayList<>();
     for (ReviewStatus review : assessment.reviews()) {
-      ReviewStatus shown = review(review);
+      ReviewStatus shown = review(review, names);
       // That a further review was opened is itself an outcome.
       if (reviews.isEmpty() || reader.reads(review.review()) || concernsReader(shown)) {
         reviews.add(shown);
@@ -82,7 +83,8 @@ record AssessmentFilter(
     return new Assessment(
         assessment.times(),
         assessment.details().withFacts(facts),
-        new Assessment.Pathways(reviews, assessment.caseDuties().map(this::review)),
+        new Assessment.Pathways(
+            reviews, assessment.caseDuties().map(duties -> review(duties, names))),
         new Assessment.Concerns(findings, reader.audits() ? assessment.workList() : List.of()),
         plan);
   }
@@ -170,7 +172,7 @@ record AssessmentFilter(
     return needed;
   }
 
-  private ReviewStatus review(ReviewStatus review) {
+  private ReviewStatus review(ReviewStatus review, NameDisclosure names) {
     if (reader.reads(review.review())) {
       return review;
     }
@@ -204,7 +206,8 @@ record AssessmentFilter(
         Set.of(),
         reader.handlesContacts() ? review.delays() : List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        names.inCase(review));
   }
 
   private static StepStatus keepingOvertaken(StepStatus whole, StepStatus shown) {

@@ -1,8 +1,10 @@
 package org.candour.engine.access;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,6 +27,7 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.CaseAssessor;
 import org.candour.engine.family.Family;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 
@@ -68,7 +71,8 @@ public record CaseVisibilityFilter(
   public VisibleCase of(Assessment assessment) {
     List<CaseAccessRules.Declaration> toDeclare = OutstandingDeclarations.by(person, caseFile, now);
     if (!toDeclare.isEmpty()) {
-      return VisibleCase.awaiting(toDeclare, assessment);
+      return VisibleCase.awaiting(
+          toDeclare, assessment, new NameDisclosure(caseFile, assessment, reader()));
     }
     CaseReader reader = reader();
     BlindSteps blind = new BlindSteps(reader, assessment);
@@ -82,6 +86,27 @@ public record CaseVisibilityFilter(
     Assessment reassessed =
         new CaseAssessor(rest, assessment.knownAt(), assessment.about()).assess();
     return filter(reader, reassessed.without(unseen), rest.journal(), unseen);
+  }
+
+  /**
+   * Returns what the person calls each review, by id.
+   *
+   * @param opensCase whether they can open the case
+   */
+  public Map<String, String> reviewNames(boolean opensCase) {
+    Map<String, String> names = new HashMap<>();
+    NameDisclosure disclosure = new NameDisclosure(caseFile, now, reader());
+    for (ReviewStatus review : now.all()) {
+      names.put(review.review(), disclosure.outsideCase(review).orElse(review.type().name()));
+    }
+    if (opensCase
+        && now.reviews().stream().anyMatch(review -> ReviewName.called(review).isPresent())) {
+      of(now)
+          .assessment()
+          .reviews()
+          .forEach(review -> names.put(review.review(), ReviewName.of(review)));
+    }
+    return names;
   }
 
   /** Returns the restricted text and unsafe addresses that the person may not read. */

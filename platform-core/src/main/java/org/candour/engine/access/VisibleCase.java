@@ -44,9 +44,10 @@ public record VisibleCase(
     limited = Set.copyOf(limited);
   }
 
-  static VisibleCase awaiting(List<CaseAccessRules.Declaration> toDeclare, Assessment assessment) {
+  static VisibleCase awaiting(
+      List<CaseAccessRules.Declaration> toDeclare, Assessment assessment, NameDisclosure names) {
     return new VisibleCase(
-        assessment.withheld(),
+        assessment.withheld(names::outsideCase),
         Journal.of(List.of()),
         List.of(),
         List.of(),

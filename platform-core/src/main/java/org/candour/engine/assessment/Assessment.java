@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
@@ -211,11 +212,13 @@ public record Assessment(
   }
 
   /** Returns a copy that shows only which reviews exist. */
-  public Assessment withheld() {
+  public Assessment withheld(Function<ReviewStatus, Optional<String>> disclosedName) {
     return new Assessment(
         times,
         new Details(reference(), Facts.none(), Optional.empty()),
-        new Pathways(reviews().stream().map(ReviewStatus::withheld).toList(), Optional.empty()),
+        new Pathways(
+            reviews().stream().map(review -> review.withheld(disclosedName.apply(review))).toList(),
+            Optional.empty()),
         Concerns.NONE,
         ActionPlan.none());
   }

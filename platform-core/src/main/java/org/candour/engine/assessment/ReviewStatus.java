@@ -40,6 +40,8 @@ import org.candour.domain.time.EventTime;
  *     missing
  * @param former how it stood before it last moved to another version or was sent back from outside
  * @param heldOpenBy the gap in its policy that its outcome has reached, so that it cannot end
+ * @param disclosedName the name that its outcome gave it, for a reader who may know that name but
+ *     is not shown all its steps
  */
 public record ReviewStatus(
     String review,
@@ -57,7 +59,8 @@ public record ReviewStatus(
     Set<String> withoutReport,
     List<Delay> delays,
     Optional<FormerVersion> former,
-    Optional<PolicyGap> heldOpenBy) {
+    Optional<PolicyGap> heldOpenBy,
+    Optional<String> disclosedName) {
   public ReviewStatus {
     tests = LazyList.orCopy(tests);
     steps = List.copyOf(steps);
@@ -154,7 +157,8 @@ public record ReviewStatus(
         withoutReport,
         delays.stream().filter(delay -> !delay.isOpen()).toList(),
         former,
-        Optional.empty());
+        Optional.empty(),
+        disclosedName);
   }
 
   /** Returns a copy with the blocks from the case's disagreements applied. */
@@ -179,13 +183,23 @@ public record ReviewStatus(
         .withOffers(offers.stream().filter(offer -> !gone.contains(offer.step())).toList());
   }
 
-  ReviewStatus withheld() {
-    return blank(review, type, version, opened, agency);
+  ReviewStatus withheld(Optional<String> name) {
+    return blank(review, type, version, opened, agency, name);
   }
 
   /** Returns a review with no steps, in which nothing has happened. */
   public static ReviewStatus blank(
       String review, ReviewType type, int version, EventTime opened, String agency) {
+    return blank(review, type, version, opened, agency, Optional.empty());
+  }
+
+  private static ReviewStatus blank(
+      String review,
+      ReviewType type,
+      int version,
+      EventTime opened,
+      String agency,
+      Optional<String> name) {
     return new ReviewStatus(
         review,
         type,
@@ -202,7 +216,8 @@ public record ReviewStatus(
         Set.of(),
         List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        name);
   }
 
   public ReviewStatus with(List<StepStatus> steps) {
@@ -230,7 +245,8 @@ public record ReviewStatus(
         withoutReport,
         delays,
         former,
-        heldOpenBy);
+        heldOpenBy,
+        disclosedName);
   }
 
   ReviewStatus testedOn(Facts facts) {

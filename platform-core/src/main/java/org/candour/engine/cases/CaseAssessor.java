@@ -273,7 +273,8 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                     back -> back.sequence() > whole.moved().map(KnownEntry::sequence).orElse(0L))
                 .map(back -> back.former(all))
                 .or(() -> move.map(made -> made.former(type, all, review))),
-            gap);
+            gap,
+            Optional.empty());
     return status
         .owedBy(responsible(framework, index, status))
         .lackingReportAt(MissingReport.steps(status, index.journal()));

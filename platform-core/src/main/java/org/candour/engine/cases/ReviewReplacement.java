@@ -12,6 +12,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.validation.ValidationResult;
@@ -68,7 +69,7 @@ public final class ReviewReplacement {
       return;
     }
     ReviewStatus review = found.get();
-    String name = "“" + review.type().name() + "”";
+    String name = "“" + ReviewName.of(review) + "”";
     Facts facts = assessment.facts();
     if (!context.isBusinessUnit() && next.filter(type -> givesWay(review, type, facts)).isEmpty()) {
       result.addViolation(Reason.authority("Only the business unit can end a review early."));

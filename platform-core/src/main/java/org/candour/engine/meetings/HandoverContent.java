@@ -21,6 +21,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.validation.Journal;
@@ -105,7 +106,9 @@ public record HandoverContent(Handover handover, List<JournalEntry> journal, Fra
     String title =
         type().isMatter() ? new MatterAnswers(journal, Instant.MAX).title().orElse("") : "";
     return new Section(
-        type().name(),
+        handover.review().hasBlindStepOutstanding()
+            ? type().name()
+            : ReviewName.of(handover.review()),
         List.of(
             new Line(
                 title,

@@ -21,8 +21,8 @@ import org.candour.engine.assessment.StepStatus.State;
  * @param stages the stages in order; empty if the framework names none and has no decision
  * @param outcome the decision on what follows the referral, once it has been made
  * @param clock the statutory clock that is running, if any
- * @param phase the framework's name for what the review has become; empty until a step with a phase
- *     opens, and once nothing is outstanding
+ * @param phase a matter's status, which only the API gives for a case review; empty until a step
+ *     with a phase opens, and once nothing is outstanding
  */
 public record ReviewProgress(
     List<ReviewStage> stages,
@@ -60,11 +60,6 @@ public record ReviewProgress(
         .anyMatch(
             steps ->
                 steps.contains(step) && Collections.disjoint(steps, outline.measured().steps()));
-  }
-
-  /** Returns the {@link #phase} alone, which costs less than the whole summary. */
-  public static Optional<String> phaseOf(ReviewStatus review) {
-    return phase(review, new StageCalculator(review, ReviewOutcome.of(review)).stages());
   }
 
   /**

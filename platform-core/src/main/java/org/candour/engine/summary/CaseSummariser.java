@@ -29,6 +29,7 @@ import org.candour.engine.meetings.DutyWork;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.progress.ClockSpan;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
@@ -195,7 +196,7 @@ public final class CaseSummariser {
         last = next;
       }
     }
-    return Optional.of(decision);
+    return Optional.of(decision.naming(ReviewName.called(review)));
   }
 
   /** Returns the outcome in each of a review's states, oldest first. */
@@ -224,12 +225,13 @@ public final class CaseSummariser {
             .orElse(Set.of()),
         Optional.of(outcome.decided().day()),
         outcome.decision().doneOutside(),
+        Optional.empty(),
         Optional.empty());
   }
 
   private ReviewSummary.Position position(ReviewStatus review, ReviewProgress progress) {
     return new ReviewSummary.Position(
-        progress.phase().orElse(review.type().name()),
+        progress.phase().orElseGet(() -> ReviewName.of(review)),
         progress.currentStage().map(ReviewStage::name).orElse(""),
         lastChanged(review));
   }

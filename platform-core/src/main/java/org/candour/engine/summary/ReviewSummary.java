@@ -155,6 +155,7 @@ public record ReviewSummary(
    * @param concepts what the option counts as, in the shared vocabulary
    * @param day when it was first made; empty if an import gave only the outcome
    * @param change present if it was sent back, and then made differently
+   * @param called the name that it has given the review, if any
    */
   public record Decision(
       String option,
@@ -162,7 +163,8 @@ public record ReviewSummary(
       Set<String> concepts,
       Optional<LocalDate> day,
       boolean doneOutside,
-      Optional<Change> change) {
+      Optional<Change> change,
+      Optional<String> called) {
 
     /** When a decision took its outcome, and what it was until then. */
     public record Change(LocalDate day, Decision from) {}
@@ -173,7 +175,7 @@ public record ReviewSummary(
 
     /** Creates a decision that was not entered with a review already under way. */
     public Decision(String option, String label, Set<String> concepts, Optional<LocalDate> day) {
-      this(option, label, concepts, day, false, Optional.empty());
+      this(option, label, concepts, day, false, Optional.empty(), Optional.empty());
     }
 
     /** Returns the day since which it has had its outcome. */
@@ -188,7 +190,12 @@ public record ReviewSummary(
           next.concepts,
           day,
           doneOutside,
-          next.day.map(on -> new Change(on, this)));
+          next.day.map(on -> new Change(on, this)),
+          next.called);
+    }
+
+    Decision naming(Optional<String> name) {
+      return new Decision(option, label, concepts, day, doneOutside, change, name);
     }
 
     Decision asAt(LocalDate end) {
@@ -202,7 +209,7 @@ public record ReviewSummary(
   /**
    * Where a live review has reached.
    *
-   * @param phase what the review has become, or else the name of its type
+   * @param phase its phase, for the API, or else its name
    * @param stage the name of its current stage; may be empty
    * @param since the day of its case's latest entry
    */
@@ -216,9 +223,9 @@ public record ReviewSummary(
     return kind == Kind.WAITING;
   }
 
-  /** Returns what a live review has become, or else the name of its type. */
-  public String typeOrPhase() {
-    return position.filter(any -> kind != Kind.MATTER).map(Position::phase).orElse(typeName);
+  /** Returns what it is called by those who may know its outcome. */
+  public String name() {
+    return decision.flatMap(Decision::called).orElse(typeName);
   }
 
   /** Returns what follows its name if its dates were not recorded as they happened. */

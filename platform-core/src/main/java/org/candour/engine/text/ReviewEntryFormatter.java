@@ -11,6 +11,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewName;
 
 /** Describes entries that open a case or review, record facts or set the case aside. */
 record ReviewEntryFormatter(CaseNames names) {
@@ -90,6 +91,6 @@ record ReviewEntryFormatter(CaseNames names) {
   }
 
   private String typeOf(String review) {
-    return names.review(review).map(status -> status.type().name()).orElse("another review");
+    return names.review(review).map(ReviewName::of).orElse("another review");
   }
 }

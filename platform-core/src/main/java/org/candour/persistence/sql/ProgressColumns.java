@@ -50,7 +50,9 @@ final class ProgressColumns {
           "returns_outside",
           "delay_kind",
           "delay_since",
-          "delay_review_by");
+          "delay_review_by",
+          "review_name",
+          "named_tag");
 
   private ProgressColumns() {}
 
@@ -83,7 +85,9 @@ final class ProgressColumns {
         row.returnsOutside(),
         row.delay().map(Delay::kind).map(Sql::code).orElse(null),
         row.delay().map(Delay::since).orElse(null),
-        row.delay().flatMap(Delay::reviewBy).orElse(null));
+        row.delay().flatMap(Delay::reviewBy).orElse(null),
+        row.name(),
+        inCase.tag().array());
   }
 
   static ReviewItem reviewItem(ResultSet row) throws SQLException {
@@ -92,7 +96,8 @@ final class ProgressColumns {
         inCase,
         review(row),
         ByteString.of(row.getBytes("case_tag")).equals(inCase.tag())
-            && row.getString("case_calendar").equals(inCase.calendar()));
+            && row.getString("case_calendar").equals(inCase.calendar())
+            && Arrays.equals(row.getBytes("named_tag"), inCase.tag().array()));
   }
 
   private static ReviewProgressRow review(ResultSet row) throws SQLException {
@@ -111,7 +116,8 @@ final class ProgressColumns {
         row.getString("phase_name"),
         Optional.ofNullable(row.getObject("national_due", LocalDate.class)),
         row.getBoolean("returns_outside"),
-        delay(row));
+        delay(row),
+        row.getString("review_name"));
   }
 
   private static Optional<Delay> delay(ResultSet row) throws SQLException {

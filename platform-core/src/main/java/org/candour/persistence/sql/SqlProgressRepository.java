@@ -201,7 +201,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
     values.add(maximum);
     return sql.query(
-        "select r.*, r.national_due, r.returns_outside, r.delay_kind, r.delay_since, r.delay_review_by, c.*"
+        "select r.*, r.national_due, r.returns_outside, r.delay_kind, r.delay_since, r.delay_review_by, r.review_name, r.named_tag, c.*"
             + from
             + " order by "
             + order

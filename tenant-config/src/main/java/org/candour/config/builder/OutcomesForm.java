@@ -311,7 +311,7 @@ public final class OutcomesForm extends BuilderForm {
     String answer = entries.text(field);
     String name = "“" + option.text("name") + "”";
     if (entries.changed(row.field(NEXT))) {
-      option.remove("closes", REOPENS, COUNTS_AS, LEADS_TO);
+      option.remove("closes", "called", REOPENS, COUNTS_AS, LEADS_TO);
     }
     switch (next) {
       case BACK ->

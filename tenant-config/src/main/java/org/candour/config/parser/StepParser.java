@@ -370,7 +370,8 @@ final class StepParser {
                         text ->
                             KeywordSet.STATUTORY_REVIEWS.of(
                                 Optional.of(text), context.frameworkErrors())),
-                sequel(s)));
+                sequel(s),
+                s.optionalString("called").filter(name -> !name.isBlank())));
   }
 
   private OutcomeEffect sequel(YamlSection section) {

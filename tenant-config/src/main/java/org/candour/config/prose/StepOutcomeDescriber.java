@@ -177,6 +177,10 @@ record StepOutcomeDescriber(
     return FrameworkDisplayNames.quoted(choice.label())
         + (concepts.isEmpty() ? "" : " (counts as: " + concepts + ")")
         + choice.leadsTo().map(kind -> " (leads to: " + kind.keyword() + ")").orElse("")
+        + choice
+            .called()
+            .map(name -> " (the review is then called " + FrameworkDisplayNames.quoted(name) + ")")
+            .orElse("")
         + sequel(choice.effect());
   }
 

@@ -14,6 +14,7 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,8 +81,7 @@ class StockportTest {
           .does(path.decides("service-director-recommendation", "scr-required", reasons));
       path.by("board-chair").does(path.decides("chair-decision", "scr", reasons));
 
-      assertThat(ReviewProgress.phaseOf(path.review()))
-          .contains("Serious Case Review, commissioning");
+      assertThat(ReviewName.of(path.review())).isEqualTo("Serious Case Review");
       assertEquals(State.WAITS, path.step("scr-published").state());
     }
 

@@ -12,9 +12,8 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.FamilyMember;
-import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewName;
 
 /**
  * The identity banner of a case.
@@ -46,13 +45,6 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
             new Detail("Status", matter.status()),
             new Detail("Opened", CaseDates.brief(matter.opened().day()))),
         true);
-  }
-
-  /** A review that the reader sees in full goes by its phase. */
-  private static String phaseOrType(ReviewStatus review, CaseView view) {
-    return ReviewProgress.phaseOf(review)
-        .filter(phase -> view.reads(review.review()))
-        .orElse(review.type().name());
   }
 
   private static CaseIdentity ofCase(CaseView view) {
@@ -116,9 +108,7 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     add(
         details,
         "Type",
-        view.assessment().standingReviews().stream()
-            .map(review -> phaseOrType(review, view))
-            .distinct(),
+        view.assessment().standingReviews().stream().map(ReviewName::of).distinct(),
         "; ");
   }
 

@@ -145,7 +145,7 @@ public record CaseListPage(
     if (row.reviews().isEmpty() || row.wasClosedEarly()) {
       return List.of(
           new Review(
-              row.reviewType(), row.status().equals("open") ? "Live" : row.statusLabel(), ""));
+              row.reviewName(), row.status().equals("open") ? "Live" : row.statusLabel(), ""));
     }
     return row.reviews().stream()
         .map(

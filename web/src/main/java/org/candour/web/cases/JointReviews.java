@@ -8,6 +8,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.tasks.JointTasks;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
@@ -49,7 +50,8 @@ public record JointReviews(CaseView view, String review, String step) {
             .filter(party -> !told.contains(party))
             .map(Owner::displayText)
             .toList();
-    return other.type().name() + (more.isEmpty() ? "" : ", which also tells " + Sentence.and(more));
+    return ReviewName.of(other)
+        + (more.isEmpty() ? "" : ", which also tells " + Sentence.and(more));
   }
 
   private List<Owner> recipients(ReviewStatus of) {

@@ -8,6 +8,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
 
@@ -99,7 +100,7 @@ public record KnownFactsPage(
         .map(
             review ->
                 new Tested(
-                    review.type().name(),
+                    ReviewName.of(review),
                     subject.tests(review).stream().map(TestView::of).toList()))
         .toList();
   }

@@ -6,6 +6,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.cases.links.LinkedCase;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.common.OptionCard;
 
 /** View model of the Manage case tab: the administrative tasks that the user may carry out. */
@@ -90,7 +91,7 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
   private static OptionCard delay(CaseView view, ReviewStatus review) {
     return new OptionCard(
         (review.delay().isPresent() ? "Change or end the delay" : "Record a delay")
-            + (view.assessment().reviews().size() > 1 ? ": " + review.type().name() : ""),
+            + (view.assessment().reviews().size() > 1 ? ": " + ReviewName.of(review) : ""),
         "Say what is holding up the review, such as a trial or an inquest.",
         DelayCard.url(view, review.review()));
   }

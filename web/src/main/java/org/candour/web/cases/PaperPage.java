@@ -10,6 +10,7 @@ import org.candour.domain.pathway.Paper;
 import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.common.form.AnswerLine;
@@ -60,10 +61,7 @@ public record PaperPage(
   }
 
   private static String about(CaseView view, PaperStatus paperStatus) {
-    return view.assessment()
-        .review(paperStatus.review())
-        .map(review -> review.type().name())
-        .orElse("");
+    return view.assessment().review(paperStatus.review()).map(ReviewName::of).orElse("");
   }
 
   private static Answers answers(PaperSource paperSource, CaseView view) {

@@ -17,6 +17,7 @@ import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.text.FrameworkNames;
@@ -69,7 +70,7 @@ public record ReviewPanel(
         review.agency().isEmpty() ? "" : FrameworkNames.agency(view.framework(), review.agency());
     return new ReviewPanel(
         review.type().isOfCase() ? "case" : review.review(),
-        review.type().name(),
+        ReviewName.of(review),
         new Origin(basis(review, view), review.opened().displayText(), agency),
         DelayCard.of(review, view),
         steps(review, view),

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
@@ -83,21 +82,7 @@ public record StageView(String name, String state, String note, String href) {
             () ->
                 meetingDay(stage, review, view)
                     .map(day -> "Meeting " + CaseDates.brief(day, today)))
-        .or(
-            () ->
-                returns(stage)
-                    .filter(
-                        count ->
-                            stage.state() != ReviewStage.State.CURRENT
-                                || progress.phase().isEmpty()))
-        .or(
-            () ->
-                progress
-                    .phase()
-                    .filter(
-                        phase -> stage.state() == ReviewStage.State.CURRENT && phase.contains(", "))
-                    .map(
-                        phase -> Sentence.capitalise(phase.substring(phase.lastIndexOf(", ") + 2))))
+        .or(() -> returns(stage))
         .orElse(stage.state() == ReviewStage.State.IN_PROGRESS ? "In progress" : "");
   }
 

@@ -34,6 +34,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.protections.RestrictedContent;
 
 /** Collects the findings and recommendations that the caller may see. It logs no access. */
@@ -106,7 +107,7 @@ record LearningItemReader(RequestContext request) {
                     row.id(),
                     row.reference(),
                     review,
-                    assessment.review(review).map(status -> status.type().name()).orElse(""),
+                    assessment.review(review).map(ReviewName::of).orElse(""),
                     false));
     List<LearningItem> items = new ArrayList<>();
     for (ReviewFinding finding : journal.findings()) {

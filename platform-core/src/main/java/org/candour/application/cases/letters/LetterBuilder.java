@@ -25,6 +25,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.reports.ReportStatus;
@@ -56,7 +57,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     body.add(new Passage.Words(contact()));
     body.add(new Passage.Words("Yours faithfully,"));
     body.add(new Passage.Words(signature()));
-    String subject = report().map(ReportTemplate::name).orElse(review().type().name());
+    String subject = report().map(ReportTemplate::name).orElseGet(this::reviewName);
     return new GeneratedPaper(
         subject + ": " + view.reference(),
         report().isPresent() && signOff().isEmpty() ? MARKING + " - DRAFT" : MARKING,
@@ -68,6 +69,21 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
 
   private ReviewStatus review() {
     return to.review();
+  }
+
+  /**
+   * The recipient gets the name if the letter gives the outcome, or asks for work that follows it.
+   */
+  private String reviewName() {
+    boolean told =
+        to.kind() == LetterKind.NATIONAL
+            || ReviewOutcome.of(review()).map(ReviewOutcome::decision).equals(finalDecision());
+    boolean asked =
+        to.kind() == LetterKind.AGENCY
+            && review().steps().stream()
+                .filter(this::isOutstandingRequest)
+                .anyMatch(step -> ReviewName.followsOutcome(review(), step.step().id()));
+    return told || asked ? ReviewName.of(review()) : review().type().name();
   }
 
   private ReviewRecord record() {

@@ -57,6 +57,7 @@ public final class ListRows {
   /**
    * A row in the case list.
    *
+   * @param reviewName what the user calls its review of that type
    * @param initials the initials of the case's subject; empty while no name is known
    * @param subject the subject's name for the business unit, otherwise the initials
    * @param overdueFrom its earliest missed deadline; a target date is never one
@@ -67,6 +68,7 @@ public final class ListRows {
       String reference,
       String title,
       String reviewType,
+      String reviewName,
       String status,
       EventTime received,
       Optional<Instant> nextDue,

@@ -14,6 +14,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.NationalDeadline;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
@@ -58,11 +59,12 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         returns.map(step -> step.agencies().size()).orElse(0),
         returns.map(step -> step.byAgency().size()).orElse(0),
         clock.map(ProgressProjector::fit),
-        fit(progress.phase().orElse("")),
+        fit(progress.phase().or(() -> ReviewName.called(review)).orElse("")),
         NationalDeadline.of(review, assessment, progress.clock()).map(NationalDeadline::due),
         review.steps().stream()
             .anyMatch(step -> step.doneOutside() && review.type().asksForReturn(step.step())),
-        review.delay());
+        review.delay(),
+        fit(ReviewName.of(review)));
   }
 
   /** A case whose reviews have no work left can still owe a duty of its own, such as a notice. */

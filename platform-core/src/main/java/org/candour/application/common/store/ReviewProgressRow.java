@@ -13,9 +13,10 @@ import org.candour.engine.progress.ClockSnapshot;
  * @param stage the name of the current stage; empty if there is none
  * @param outcome the id of the option decided; empty until there is a decision
  * @param returnsRequested the number of agencies in the latest request for returns
- * @param phaseName the framework's name for what the review has become; empty if it has none
+ * @param phaseName the API's phase, which no page shows; empty if it has none
  * @param nationalDue the national date of a late referral, while it is earlier than the clock's
  * @param returnsOutside whether returns were collected before the review was added to the service
+ * @param name what its full readers call it; empty if an earlier release wrote the row
  */
 public record ReviewProgressRow(
     String review,
@@ -31,7 +32,8 @@ public record ReviewProgressRow(
     String phaseName,
     Optional<LocalDate> nationalDue,
     boolean returnsOutside,
-    Optional<Delay> delay) {
+    Optional<Delay> delay,
+    String name) {
 
   /**
    * The broad position of a review. The home page ranks each phase separately, so that long-overdue
@@ -56,8 +58,8 @@ public record ReviewProgressRow(
     return outcome.isEmpty() ? "In progress" : "Decided";
   }
 
-  /** Returns what a list calls the review: its phase, or else the name of its type. */
+  /** Returns what a list calls the review: its name, or else that of its type. */
   public String nameOr(String typeName) {
-    return phaseName.isEmpty() ? typeName : phaseName;
+    return name.isEmpty() ? typeName : name;
   }
 }

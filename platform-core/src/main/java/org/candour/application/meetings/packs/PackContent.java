@@ -121,7 +121,7 @@ record PackContent(
                     Optional.of(view),
                     Optional.empty(),
                     view.id(),
-                    only.typeName() + ": " + only.heading(),
+                    only.reviewName() + ": " + only.heading(),
                     only.parts(),
                     List.of(only),
                     List.of(),

@@ -47,7 +47,7 @@ public record PackCover(
         content
             .meeting()
             .map(PackMeeting::group)
-            .orElseGet(() -> content.reviews().get(0).typeName()),
+            .orElseGet(() -> content.reviews().get(0).reviewName()),
         content
             .meeting()
             .map(

@@ -174,7 +174,7 @@ record PackParts(PackContent content, List<String> keys, Map<String, PackedPart>
   /** Returns the head of a part's pages, such as "Panel, 21 January 2027 · Item 2: case AL-1". */
   String header(Optional<PackedPart> part) {
     if (content.meeting().isEmpty()) {
-      return content.reviews().get(0).typeName() + " " + content.reviews().get(0).reference();
+      return content.reviews().get(0).reviewName() + " " + content.reviews().get(0).reference();
     }
     PackMeeting meeting = content.meeting().get();
     return meeting.group()

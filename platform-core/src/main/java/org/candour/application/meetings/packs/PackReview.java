@@ -15,6 +15,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
@@ -76,8 +77,13 @@ final class PackReview {
         + view.reference();
   }
 
-  String typeName() {
-    return review.type().name();
+  /** Returns what the review was called when the pack was made. */
+  String reviewName() {
+    return whenPacked()
+        .assessment()
+        .review(review.review())
+        .map(ReviewName::of)
+        .orElse(review.type().name());
   }
 
   /** Returns its title with its reference. */

@@ -21,6 +21,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.validation.Journal;
@@ -56,7 +57,7 @@ record PackSummary(
 
   /** Returns the review's name and reference, and when its report is due. */
   String subtitle() {
-    return review.type().name()
+    return ReviewName.of(review)
         + " "
         + view.reference()
         + ReviewProgress.of(review, made)

@@ -13,6 +13,7 @@ import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.progress.ReviewName;
 
 /**
  * Words notices and overdue alerts for the recipients named by the policy, who may not be involved
@@ -84,12 +85,20 @@ record PolicyRecipientMailRenderer(
     NoticeMessage message = new NoticeMessage(review, step);
     String text = message.text();
     return message.decision().isPresent() && hasAccess()
-        ? item("Decision made: " + review.type().name(), text, caseLink("Read the decision"))
+        ? item("Decision made: " + nameOf(review), text, caseLink("Read the decision"))
             .withEssential(text)
         : item(
             "For your information: " + text.replaceFirst("\\.$", ""),
             text,
             caseLink("Open the case"));
+  }
+
+  private String nameOf(ReviewStatus review) {
+    return AccessEngine.visibleTo(loaded.caseFile(), loaded.assessment(), row.person())
+        .assessment()
+        .review(review.review())
+        .map(ReviewName::of)
+        .orElse(review.type().name());
   }
 
   private Optional<MailItem> overdueAlert() {

@@ -3,6 +3,7 @@ package org.candour.application.messaging.mail;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.common.request.LoadedCase;
@@ -22,6 +23,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Authority;
@@ -45,7 +47,12 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
                     loaded,
                     new ReviewStepKey(task.review(), task.step()),
                     person -> tasks.isFor(task, person),
-                    task(MailKind.of(row.kind()), task, loaded.assessment(), caseRow.reference())))
+                    task(
+                        MailKind.of(row.kind()),
+                        task,
+                        loaded.assessment(),
+                        caseRow.reference(),
+                        review -> nameFor(row.person(), loaded, review))))
         .or(() -> personalRequest(row, tasks, caseRow.reference()));
   }
 
@@ -131,13 +138,37 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
     return caseFile.authorityAt(context.now());
   }
 
+  private static String nameFor(PersonId person, LoadedCase loaded, ReviewStatus review) {
+    return AccessEngine.visibleTo(loaded.caseFile(), loaded.assessment(), person)
+        .assessment()
+        .review(review.review())
+        .map(ReviewName::of)
+        .orElse(review.type().name());
+  }
+
+  /** Words a task for someone who may know nothing else about the case. */
   MailItem task(MailKind kind, Task task, Assessment assessment, String reference) {
+    return task(
+        kind, task, assessment, reference, review -> ReviewName.forWorkIn(review, task.step()));
+  }
+
+  private MailItem task(
+      MailKind kind,
+      Task task,
+      Assessment assessment,
+      String reference,
+      Function<ReviewStatus, String> name) {
     ReviewStatus review = assessment.review(task.review()).orElseThrow();
-    MailItem item = task(kind, task, review, reference);
+    MailItem item = task(kind, task, review, reference, name);
     return review.type().isMatter() ? item.aboutMatter(reference) : item;
   }
 
-  private MailItem task(MailKind kind, Task task, ReviewStatus review, String reference) {
+  private MailItem task(
+      MailKind kind,
+      Task task,
+      ReviewStatus review,
+      String reference,
+      Function<ReviewStatus, String> name) {
     TaskMailText text =
         new TaskMailText(
             kind,
@@ -151,7 +182,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
     List<String> path =
         List.of("cases", reference, "reviews", task.review(), "steps", task.step(), "return");
     return task.kind() == Task.Kind.RETURN && !review.type().isMatter()
-        ? text.request(review.type().name(), task.owner().name(), meetingThatNeeds(review), path)
+        ? text.request(name.apply(review), task.owner().name(), meetingThatNeeds(review), path)
         : text.task(task.name(), new MailItem.Link("Reply for " + task.owner().name(), path));
   }
 

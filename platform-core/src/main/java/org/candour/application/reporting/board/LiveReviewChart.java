@@ -99,7 +99,7 @@ record LiveReviewChart(RequestContext request, Figures figures, ReviewSummaries 
                                 .orElse(
                                     row.review().position().isPresent()
                                         ? FIRST_PHASE
-                                        : row.review().typeName())
+                                        : row.review().name())
                             + row.review().originNote(),
                         String.format(Locale.UK, "%.1f", months(row.day(), today())),
                         target(row.review()).map(LondonTime::format).orElse("Not set")))

@@ -23,7 +23,7 @@ record MatterTitles(RequestContext request, ReviewSummaries summaries, boolean c
     boolean titled = review.kind() == ReviewSummary.Kind.MATTER && summaries.canOpen(review);
     Optional<String> title =
         titled ? request.open(review.reference()).flatMap(this::title) : Optional.empty();
-    return title.orElse(review.typeOrPhase()) + " (" + review.reference() + ")";
+    return title.orElse(summaries.nameOf(review)) + " (" + review.reference() + ")";
   }
 
   private Optional<String> title(RequestContext.OpenedCase opened) {

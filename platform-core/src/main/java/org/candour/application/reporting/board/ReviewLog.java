@@ -100,7 +100,7 @@ public record ReviewLog(
     public List<Object> cells() {
       return List.of(
           review.reference(),
-          review.typeName() + review.originNote(),
+          review.name() + review.originNote(),
           review.received(),
           day(review.decided()),
           outcome(),

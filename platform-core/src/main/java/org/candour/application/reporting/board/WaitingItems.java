@@ -77,7 +77,7 @@ final class WaitingItems {
       return new BoardOverview.Item(
           step.signsOffDocument() ? "To sign off" : "To decide",
           titles.name(review) + ": " + Sentence.uncapitalise(step.taskName()),
-          (review.typeOrPhase() + ". " + detail()).strip());
+          (titles.summaries().nameOf(review) + ". " + detail()).strip());
     }
   }
 

@@ -70,7 +70,7 @@ record ComparisonWorkbook(Comparison comparison, Measure listed)
         ReviewSummary review = row.review();
         sheet.row(
             figures.name(),
-            review.typeName(),
+            review.name(),
             listed.label(),
             figures.referenceOf(review),
             review.received(),

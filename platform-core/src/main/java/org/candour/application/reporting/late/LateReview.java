@@ -81,17 +81,18 @@ record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTas
   public Wording wording(LateSources sources) {
     boolean open = sources.canOpen(review);
     return new Wording(
-        (open ? matterTitle(sources) : Optional.<Quote>empty()).orElse(Quote.fixed(typeOrPhase())),
+        (open ? matterTitle(sources) : Optional.<Quote>empty()).orElse(Quote.fixed(name(open))),
         sources.name(review),
         review.delay().map(Delay::statusText).orElse(""),
         open ? reason(sources).orElse(Quote.NONE) : Quote.NONE,
         open ? review.path() : "");
   }
 
-  private String typeOrPhase() {
-    return review.imported()
-        ? PolicyWords.kind(review) + review.originNote()
-        : review.typeOrPhase();
+  private String name(boolean open) {
+    if (review.imported()) {
+      return PolicyWords.kind(review) + review.originNote();
+    }
+    return open ? review.name() : review.typeName();
   }
 
   private Optional<Quote> matterTitle(LateSources sources) {

@@ -84,4 +84,9 @@ public final class ReviewSummaries {
   public ReviewSummary forDisplay(ReviewSummary row) {
     return canOpen(row) ? row : row.withReference("Past review");
   }
+
+  /** Returns a review's name, which discloses its outcome only to a reader who can open it. */
+  public String nameOf(ReviewSummary review) {
+    return canOpen(review) ? review.name() : review.typeName();
+  }
 }

@@ -78,7 +78,10 @@ public record ActionAccessPolicy(RequestContext request) {
     return whole || !plan.isEmpty()
         ? Optional.of(
             new VisibleActions(
-                row, visibility.withoutRestricted(), whole, CaseActions.of(assessment, plan)))
+                row,
+                visibility.withoutRestricted(),
+                whole,
+                CaseActions.of(assessment, plan, visibility.reviewNames(whole))))
         : Optional.empty();
   }
 

@@ -79,7 +79,7 @@ record ActionViewBuilder(RequestContext request) {
   private static List<String> origin(ActionAccessPolicy.VisibleActions seen, ActionStatus action) {
     Optional<ReviewType> type = seen.actions().typeOf(action);
     return Stream.concat(
-            type.map(ReviewType::name).stream(),
+            seen.actions().sourceOf(action).stream(),
             action
                 .step()
                 .filter(step -> seen.whole())

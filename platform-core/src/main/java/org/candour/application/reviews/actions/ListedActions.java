@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.request.ReviewNames;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.actions.ActionAccessScope;
@@ -80,7 +81,19 @@ final class ListedActions {
   Map<String, VisibleActions> read(List<ActionItem> items) {
     Map<String, VisibleActions> cases = new HashMap<>();
     Map<String, List<ActionRow.Source>> sources = new HashMap<>();
-    for (ActionItem item : visible(items)) {
+    List<ActionItem> visible = visible(items);
+    assess(
+        new ReviewNames(request)
+                .renamedAmong(
+                    visible.stream()
+                        .map(item -> item.row().caseId())
+                        .distinct()
+                        .filter(id -> !assessed.containsKey(id))
+                        .toList())
+                .stream()
+                .map(id -> listed(id).row())
+                .toList());
+    for (ActionItem item : visible) {
       String id = item.row().caseId();
       if (assessed.containsKey(id)) {
         assessed.get(id).ifPresent(seen -> cases.put(id, seen));
@@ -121,6 +134,10 @@ final class ListedActions {
             .map(action -> listed(action.caseId()).row())
             .distinct()
             .toList();
+    assess(unsure);
+  }
+
+  private void assess(List<CaseRow> unsure) {
     List<StoredCase> cases = request.data().cases().inBatches(unsure);
     for (int i = 0; i < unsure.size(); i++) {
       StoredCase stored = cases.get(i);
@@ -187,7 +204,7 @@ final class ListedActions {
         listed.row(),
         Journal.of(entries),
         whole,
-        new CaseActions(whole ? plan : new ActionPlan(List.of(), plan.actions()), types));
+        new CaseActions(whole ? plan : new ActionPlan(List.of(), plan.actions()), types, Map.of()));
   }
 
   private Optional<ReviewType> typeOf(ActionRow action) {

@@ -21,13 +21,13 @@ import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.body.Register;
 import org.candour.engine.access.Parties;
-import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.validation.Authority;
 
 /**
  * A review on its reviewer's home page. It names no one, so listing it is not logged as access.
  *
- * @param type the review's phase, or else the name of its type
+ * @param type the review's name
  * @param mustDeclare whether declarations come first, in which case nothing else is shown
  * @param requests how many written requests await a reply
  * @param replyBy the earliest day by which one of them is due
@@ -87,7 +87,7 @@ public record AssignedReview(
             .filter(work -> work.isFor(request.accessProfile()))
             .toList();
     boolean mustDeclare = request.listings().awaitsDeclaration(listed);
-    if (!own.isEmpty() && (listed.access().blind() || !listed.projected())) {
+    if (!own.isEmpty() && (mustDeclare || listed.access().blind() || !listed.projected())) {
       return request.open(listed.row()).stream()
           .map(opened -> CaseService.currentView(request, opened))
           .flatMap(view -> own.stream().flatMap(work -> fromJournal(view, work).stream()));
@@ -101,8 +101,7 @@ public record AssignedReview(
                         line ->
                             of(
                                 listed.row().reference(),
-                                line.typeName(),
-                                line.progress().phaseName(),
+                                line.progress().nameOr(line.typeName()),
                                 mustDeclare,
                                 work)));
   }
@@ -114,20 +113,19 @@ public record AssignedReview(
             review ->
                 of(
                     view.reference(),
-                    review.type().name(),
-                    ReviewProgress.phaseOf(review).orElse(""),
+                    ReviewName.of(review),
                     !view.toDeclare().isEmpty(),
                     ReviewerWork.of(review, stored.reviewers(), view.history())));
   }
 
   private static AssignedReview of(
-      String reference, String type, String phase, boolean mustDeclare, ReviewerWork work) {
+      String reference, String name, boolean mustDeclare, ReviewerWork work) {
     return mustDeclare
-        ? new AssignedReview(reference, work.review(), type, true, 0, Optional.empty(), 0)
+        ? new AssignedReview(reference, work.review(), name, true, 0, Optional.empty(), 0)
         : new AssignedReview(
             reference,
             work.review(),
-            phase.isEmpty() ? type : phase,
+            name,
             false,
             work.requests(),
             work.replyBy(),

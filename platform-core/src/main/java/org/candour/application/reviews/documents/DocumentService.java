@@ -29,6 +29,7 @@ import org.candour.domain.form.TextInput;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.tasks.Task;
 
 /**
@@ -177,14 +178,28 @@ public record DocumentService(
    */
   public Optional<GeneratedPaper> template(
       TenantUser user, Optional<Integer> version, String type, String id) {
+    return template(user, version, type, id, Optional.empty());
+  }
+
+  /**
+   * The same, headed with a name that an outcome can give that type. Any other name is not found.
+   */
+  public Optional<GeneratedPaper> template(
+      TenantUser user, Optional<Integer> version, String type, String id, Optional<String> called) {
     return queries.find(
         user,
         request ->
             framework(request, version).stream()
+                .filter(
+                    framework ->
+                        called.isEmpty()
+                            || framework.pathway(type).stream()
+                                .flatMap(ReviewName::possibleFor)
+                                .anyMatch(called.get()::equals))
                 .flatMap(framework -> DocumentTemplate.of(framework).stream())
                 .filter(template -> template.type().equals(type) && template.id().equals(id))
                 .findFirst()
-                .map(template -> template.paper(LetterheadService.printed(request))));
+                .map(template -> template.paper(LetterheadService.printed(request), called)));
   }
 
   /** A version that has yet to come into force is not found. */

@@ -92,8 +92,9 @@ public record DocumentTemplate(
     return new DocumentTemplate(type.id(), type.name(), id, name, headings.distinct().toList());
   }
 
-  GeneratedPaper paper(Letterhead letterhead) {
-    List<Passage> passages = new ArrayList<>(List.of(new Passage.Words(typeName)));
+  GeneratedPaper paper(Letterhead letterhead, Optional<String> reviewName) {
+    List<Passage> passages =
+        new ArrayList<>(List.of(new Passage.Words(reviewName.orElse(typeName))));
     for (String heading : headings) {
       passages.add(new Passage.Heading(heading));
       passages.add(new Passage.Words("[Write here]"));

@@ -82,7 +82,7 @@ record CaseListExport(
       sheet.row(
           row.reference(),
           row.initials(),
-          row.reviewType(),
+          row.reviewName(),
           row.statusLabel(),
           row.received().day(),
           row.listedDue().<Object>map(LondonTime::lastDay).orElse(""),

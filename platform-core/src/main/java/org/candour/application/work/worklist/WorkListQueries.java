@@ -335,11 +335,13 @@ public record WorkListQueries(RequestContext request) {
             .tx()
             .dueDates()
             .earliest(partnership(), scope, DueFilter.overdueAt(request.now()), passed);
+    Map<String, String> names = new ListedReviewNames(request).of(cases, reviews);
     return cases.stream()
         .map(
             row ->
                 row(
                     row,
+                    Optional.ofNullable(names.get(row.id())),
                     nextDue.apply(row),
                     Optional.ofNullable(overdue.get(row.id())),
                     reviews.getOrDefault(row.id(), List.of()),
@@ -349,6 +351,7 @@ public record WorkListQueries(RequestContext request) {
 
   private ListRows.CaseRow row(
       CaseRow row,
+      Optional<String> name,
       Optional<Instant> nextDue,
       Optional<Instant> overdueFrom,
       List<ReviewProgressRow> reviews,
@@ -357,6 +360,7 @@ public record WorkListQueries(RequestContext request) {
         row.reference(),
         "Case " + row.reference(),
         typeName(row.kind()),
+        name.orElse(typeName(row.kind())),
         row.status(),
         new AtInstant(row.openedAt()),
         nextDue,

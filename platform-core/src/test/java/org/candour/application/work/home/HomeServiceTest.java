@@ -255,7 +255,8 @@ class HomeServiceTest {
             "",
             Optional.empty(),
             false,
-            Optional.empty());
+            Optional.empty(),
+            "");
     db.run(
         tx -> {
           CaseRow withOldTag =

@@ -9,6 +9,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.common.Link;
@@ -51,7 +52,7 @@ public record CaseLearningPanel(List<Review> reviews) {
                 ? LearningUrls.form(view.caller(), view.reference(), review.id(), form, "")
                 : "";
     return new Review(
-        learning.reviews().size() > 1 ? review.review().type().name() : "",
+        learning.reviews().size() > 1 ? ReviewName.of(review.review()) : "",
         url.apply(FindingForm.NAME),
         url.apply(EventForms.ARRANGE),
         review.entries().stream()

@@ -16,6 +16,7 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.challenges.ChallengeSubjects;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.text.CorrectedEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.HistoryPage;
@@ -64,7 +65,7 @@ public record ScrutinyNotesPage(
         .all()
         .forEach(
             (subject, name) -> {
-              String review = assessment.review(subject.review()).orElseThrow().type().name();
+              String review = ReviewName.of(assessment.review(subject.review()).orElseThrow());
               options.add(
                   new Option(
                       subjectCode(subject),

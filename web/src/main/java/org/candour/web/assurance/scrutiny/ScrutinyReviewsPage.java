@@ -93,7 +93,7 @@ public record ScrutinyReviewsPage(
             review.imported() && !caller.canReadHistory()
                 ? ""
                 : WorkspaceUrls.base(caller) + "/" + review.path()),
-        review.typeName()
+        review.name()
             + ", received "
             + LondonTime.format(review.received())
             + row.action()

@@ -12,6 +12,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.ReasonView;
 
@@ -66,7 +67,7 @@ public record DeclarationPage(
   }
 
   private static String review(ReviewStatus review, CaseView view) {
-    return review.type().name()
+    return ReviewName.of(review)
         + ", referred "
         + review.opened().displayText()
         + referrer(review, view);

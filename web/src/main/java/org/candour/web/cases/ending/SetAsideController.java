@@ -14,6 +14,7 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.steps.OutstandingReturnsWarning;
@@ -106,7 +107,7 @@ public class SetAsideController extends AbstractPageController {
       if (review.isSetAside()) {
         continue;
       }
-      String name = "“" + review.type().name() + "”";
+      String name = "“" + ReviewName.of(review) + "”";
       if (at > 0) {
         endings.add(new Option(review.review() + ":", "Only " + name + " was opened by mistake"));
       }
@@ -117,7 +118,7 @@ public class SetAsideController extends AbstractPageController {
                   endings.add(
                       new Option(
                           review.review() + ":" + later.review(),
-                          name + " is replaced by “" + later.type().name() + "”")));
+                          name + " is replaced by “" + ReviewName.of(later) + "”")));
     }
     return endings;
   }

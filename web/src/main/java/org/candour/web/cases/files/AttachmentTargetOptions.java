@@ -16,6 +16,7 @@ import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.web.common.form.Question;
 
@@ -87,7 +88,7 @@ record AttachmentTargetOptions(FilesView view, String picked) {
     List<Question.Pick> targets = new ArrayList<>();
     if (!review.type().isOfCase() && view.canAttach()) {
       targets.add(
-          option(review.review() + "/" + Paper.REFERRAL, "The referral: " + review.type().name()));
+          option(review.review() + "/" + Paper.REFERRAL, "The referral: " + ReviewName.of(review)));
     }
     caseView.assessment().plan().actions().stream()
         .filter(action -> action.review().equals(review.review()))

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.candour.application.cases.letters.Addressee;
 import org.candour.application.cases.letters.LetterKind;
 import org.candour.application.cases.letters.LettersView;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 
@@ -26,7 +27,7 @@ public record LettersPage(List<OfReview> reviews) {
       reviews
           .computeIfAbsent(
               addressee.review().review(),
-              id -> new OfReview(addressee.review().type().name(), new ArrayList<>()))
+              id -> new OfReview(ReviewName.of(addressee.review()), new ArrayList<>()))
           .letters()
           .add(letter(addressee, base));
     }

@@ -16,6 +16,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.NationalDeadline;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
@@ -221,7 +222,7 @@ public record CaseOverviewBuilder(
     }
     return new CasePage.Review(
         review.review(),
-        review.type().name(),
+        ReviewName.of(review),
         status,
         head.base() + "?review=" + Urls.encode(review.review()),
         review.review().equals(shown.review()));

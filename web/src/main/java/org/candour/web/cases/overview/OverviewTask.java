@@ -11,6 +11,7 @@ import org.candour.application.cases.family.SubjectView;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.tasks.Task;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.DueLabel;
@@ -44,7 +45,7 @@ public record OverviewTask(
             .filter(task -> view.assessment().reviews().size() > 1)
             .flatMap(task -> view.assessment().review(task.review()))
             .filter(review -> !review.type().isOfCase())
-            .map(review -> review.type().name())
+            .map(ReviewName::of)
             .orElse(""),
         row.task().map(task -> due(task, view)).orElse(line.due()));
   }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.ReviewReplacement;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.steps.OutstandingReturnsWarning;
 
 /** Asks what happens to each undecided review of a case when another is opened. */
@@ -40,7 +41,7 @@ record EarlierReviews(ReferralForm form) {
             review ->
                 new Choice(
                     PREFIX + review.review(),
-                    review.type().name(),
+                    ReviewName.of(review),
                     ends(review),
                     String.join(
                         ", ",

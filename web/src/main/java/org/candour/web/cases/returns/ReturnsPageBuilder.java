@@ -27,6 +27,7 @@ import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UploadedReturn;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Journal;
@@ -211,7 +212,7 @@ public record ReturnsPageBuilder(
     boolean several = rows.stream().filter(row -> !row.actions().chase().isEmpty()).count() > 1;
     return new ReturnsPage.Section(
         step.step().id(),
-        review.type().name() + ": " + step.step().name(),
+        ReviewName.of(review) + ": " + step.step().name(),
         heading(review, step.step(), received, rows.size()),
         review.type().asksForReturn(step.step()),
         step.doneOutside(),

@@ -16,6 +16,7 @@ import org.candour.domain.journal.DelayKind;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
@@ -137,7 +138,7 @@ public class DelayController extends AbstractTaskController {
   private static FormFlow page(CaseView view, ReviewStatus review, String template, String title) {
     View page =
         new View(
-            CaseHeader.name(view) + ", " + review.type().name(),
+            CaseHeader.name(view) + ", " + ReviewName.of(review),
             title,
             DelayCard.url(view, review.review()),
             overview(view, review.review()),

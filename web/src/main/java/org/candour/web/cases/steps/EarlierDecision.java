@@ -23,6 +23,7 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.common.form.AnswerLine;
 
@@ -49,7 +50,7 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
   }
 
   EarlierDecision in(ReviewStatus review) {
-    return new EarlierDecision(review.type().name() + ". " + name, outcome, made, answers);
+    return new EarlierDecision(ReviewName.of(review) + ". " + name, outcome, made, answers);
   }
 
   private static Stream<EarlierDecision> disagreements(

@@ -53,7 +53,7 @@ public record TableSourcesPage(
                 + "/"
                 + review.path()
                 + live.map(action -> Urls.of("actions", action.id())).orElse("")),
-        review.typeName()
+        review.name()
             + (review.imported() ? " (imported), " : ", ")
             + LondonTime.format(row.day()));
   }

@@ -10,6 +10,7 @@ import org.candour.domain.pathway.PlanRules;
 import org.candour.engine.actions.ActionValidator;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
 
 /**
@@ -83,7 +84,7 @@ public record AddActionsPage(
 
   private static List<Option> newestFirst(List<ReviewStatus> reviews) {
     List<Option> options = new ArrayList<>();
-    reviews.forEach(review -> options.add(0, new Option(review.review(), review.type().name())));
+    reviews.forEach(review -> options.add(0, new Option(review.review(), ReviewName.of(review))));
     return options;
   }
 }

@@ -11,6 +11,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -113,7 +114,7 @@ public record ReviewerPanel(List<Section> reviews) {
     String id = review.id();
     String base = CaseHeader.url(view);
     return new Section(
-        review.review().type().name(),
+        ReviewName.of(review.review()),
         review.role(),
         review.isUnnamed(),
         uninvited(view, review.review()),

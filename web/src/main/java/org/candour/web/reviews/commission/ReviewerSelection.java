@@ -7,6 +7,7 @@ import org.candour.application.reviews.commission.CommissionView;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormFrame;
@@ -62,7 +63,7 @@ record ReviewerSelection(
   FormFrame frame() {
     CaseView caseView = view.caseView();
     return new FormFrame(
-        review.review().type().name() + ", " + caseView.reference(),
+        ReviewName.of(review.review()) + ", " + caseView.reference(),
         action.heading(),
         action.url(caseView, review.id(), entry),
         ReviewerPanel.url(view));

@@ -15,6 +15,7 @@ import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.Promise;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.participants.AssignedTask;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Badge;
 import org.candour.web.common.Link;
@@ -119,7 +120,7 @@ public record ContactsPage(
     boolean several =
         view.steps().stream()
             .anyMatch(other -> !other.review().review().equals(step.review().review()));
-    return step.status().step().taskName() + (several ? ": " + step.review().type().name() : "");
+    return step.status().step().taskName() + (several ? ": " + ReviewName.of(step.review()) : "");
   }
 
   private static StepLine line(ContactsView view, ContactsView.StepProgress step) {

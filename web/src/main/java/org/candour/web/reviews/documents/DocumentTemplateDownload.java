@@ -23,8 +23,11 @@ public class DocumentTemplateDownload extends AbstractController {
   public Response word(
       @PathParam("type") String type,
       @PathParam("form") String form,
-      @QueryParam("version") @Nullable Integer version) {
+      @QueryParam("version") @Nullable Integer version,
+      @QueryParam("called") @Nullable String called) {
     return DownloadResponses.word(
-        found(documentService.template(user(), Optional.ofNullable(version), type, form)));
+        found(
+            documentService.template(
+                user(), Optional.ofNullable(version), type, form, Optional.ofNullable(called))));
   }
 }

@@ -6,6 +6,7 @@ import org.candour.application.reviews.documents.DocumentTemplate;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReviewUrls;
 import org.candour.web.common.Urls;
@@ -34,6 +35,7 @@ public final class DocumentUrls {
         : templates(caller)
             + Urls.of(review.type().id(), DocumentTemplate.idOf(document))
             + "?version="
-            + review.version();
+            + review.version()
+            + ReviewName.called(review).map(name -> "&called=" + Urls.encode(name)).orElse("");
   }
 }

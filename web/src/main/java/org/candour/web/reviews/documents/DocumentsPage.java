@@ -7,6 +7,7 @@ import org.candour.application.cases.letters.Addressee;
 import org.candour.application.cases.letters.LettersView;
 import org.candour.domain.pathway.Paper;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.PaperLine;
 import org.candour.web.cases.files.FilesPage;
@@ -56,7 +57,7 @@ public record DocumentsPage(
             review ->
                 new Item(
                     "Pack",
-                    review.type().name()
+                    ReviewName.of(review)
                         + review
                             .closed()
                             .filter(ending -> review.isSetAside())

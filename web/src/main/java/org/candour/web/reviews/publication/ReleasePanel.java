@@ -19,6 +19,7 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
@@ -164,7 +165,7 @@ public record ReleasePanel(
 
   static String heading(PublicationView view, ReleaseView release) {
     return view.releases().stream().anyMatch(other -> !other.review().equals(release.review()))
-        ? release.step().step().taskName() + ": " + release.review().type().name()
+        ? release.step().step().taskName() + ": " + ReviewName.of(release.review())
         : release.step().step().taskName();
   }
 

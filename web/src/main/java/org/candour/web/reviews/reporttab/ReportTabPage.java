@@ -10,6 +10,7 @@ import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.reviews.commission.ReviewerPanel;
 import org.candour.web.reviews.documents.DocumentCard;
@@ -64,7 +65,7 @@ public record ReportTabPage(
   private static Review review(DocumentsView documents, ReviewStatus review) {
     CaseView view = documents.caseView();
     return new Review(
-        review.type().name(),
+        ReviewName.of(review),
         ReportSummary.of(view, review).stream().toList(),
         documents.of(review.review()).stream()
             .filter(document -> !isStillDrafted(document, review))

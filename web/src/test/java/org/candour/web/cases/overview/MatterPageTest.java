@@ -112,6 +112,7 @@ class MatterPageTest {
                         List.of()))
             .toList();
 
-    assertThat(ReviewProgress.phaseOf(audit.with(steps))).contains("Publication");
+    assertThat(ReviewProgress.of(audit.with(steps), audit.opened().start()).phase())
+        .contains("Publication");
   }
 }
