@@ -289,7 +289,10 @@ class FrameworkJsonSchemaTest {
     assertThat(KeyGroup.values())
         .hasSameSizeAs(FrameworkSchema.root().get("x-key-groups").keys())
         // These list values too, and one is empty after each release.
-        .filteredOn(group -> !List.of(KeyGroup.ADDED_IN_1_1, KeyGroup.ADDED_IN_1_2, KeyGroup.UNRELEASED).contains(group))
+        .filteredOn(
+            group ->
+                !List.of(KeyGroup.ADDED_IN_1_1, KeyGroup.ADDED_IN_1_2, KeyGroup.UNRELEASED)
+                    .contains(group))
         .allSatisfy(
             group ->
                 assertThat(group.keys())

@@ -1,6 +1,5 @@
 package org.candour.api.meetings;
 
-import org.candour.engine.meetings.AgendaOrder.Direction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
+import org.candour.engine.meetings.AgendaOrder.Direction;
 
 /** Parses requests for meeting and duty commands. The {@code do} field selects the command. */
 public final class MeetingCommandParser {
@@ -30,14 +30,15 @@ public final class MeetingCommandParser {
 
   private static final Map<String, AttendanceClass> CLASSES = WireCodes.all(AttendanceClass.class);
   private static final Map<String, Direction> DIRECTIONS = WireCodes.all(Direction.class);
-private static final Map<String, Ballot> BALLOTS = WireCodes.all(Ballot.class);
+  private static final Map<String, Ballot> BALLOTS = WireCodes.all(Ballot.class);
 
   private static final Map<String, BiFunction<JsonRequest, Framework, MeetingCommand>> PARSERS =
       Map.ofEntries(
           Map.entry("list-item", MeetingCommandParser::listItem),
           Map.entry("move-meeting", MeetingCommandParser::move),
-          Map.entry("change-meeting", MeetingCommandParser::change), Map.entry("move-item", MeetingCommandParser::moveItem),
-Map.entry("call-off-meeting", MeetingCommandParser::callOff),
+          Map.entry("change-meeting", MeetingCommandParser::change),
+          Map.entry("move-item", MeetingCommandParser::moveItem),
+          Map.entry("call-off-meeting", MeetingCommandParser::callOff),
           Map.entry("set-joining-link", MeetingCommandParser::link),
           Map.entry("set-meeting-details", MeetingCommandParser::details),
           Map.entry("answer-invitation", MeetingCommandParser::answerInvitation),
@@ -95,12 +96,17 @@ Map.entry("call-off-meeting", MeetingCommandParser::callOff),
   }
 
   private static MeetingCommand change(JsonRequest json, Framework framework) {
-    return new ScheduleCommand.ChangeMeeting(json.when("startsAt"), json.oneOf("mode", MODES, MeetingMode.IN_ROOM),
-        json.optionalNarrative("link").orElse(""), json.optionalText("place").orElse(""), json.optionalNumber("minutes"));
+    return new ScheduleCommand.ChangeMeeting(
+        json.when("startsAt"),
+        json.oneOf("mode", MODES, MeetingMode.IN_ROOM),
+        json.optionalNarrative("link").orElse(""),
+        json.optionalText("place").orElse(""),
+        json.optionalNumber("minutes"));
   }
 
   private static MeetingCommand moveItem(JsonRequest json, Framework framework) {
-    return new AgendaCommand.MoveItem(json.text("item"), json.oneOf("direction", DIRECTIONS, Direction.UP));
+    return new AgendaCommand.MoveItem(
+        json.text("item"), json.oneOf("direction", DIRECTIONS, Direction.UP));
   }
 
   private static MeetingCommand callOff(JsonRequest json, Framework framework) {

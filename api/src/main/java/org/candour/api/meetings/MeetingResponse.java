@@ -84,7 +84,9 @@ public record MeetingResponse(
    * @param invited the people invited to this item, whose invitation gives access to it alone
    */
   public record ItemResponse(
-      String item, Optional<String> number, String reference,
+      String item,
+      Optional<String> number,
+      String reference,
       String title,
       String review,
       String step,
@@ -149,7 +151,9 @@ public record MeetingResponse(
   private static ItemResponse item(MeetingView view, MeetingStatus.ItemStanding item) {
     Optional<MeetingView.CaseLabel> caseLabel = view.label(item);
     return new ItemResponse(
-        item.item(), view.order().numberOf(item.item()), caseLabel.map(MeetingView.CaseLabel::reference).orElse(""),
+        item.item(),
+        view.order().numberOf(item.item()),
+        caseLabel.map(MeetingView.CaseLabel::reference).orElse(""),
         caseLabel.map(MeetingView.CaseLabel::title).orElse(""),
         item.review(),
         item.step(),

@@ -327,10 +327,7 @@ public record InstallationFixture(DataDirectory home, TestDatabase database, Clo
                       .replaceFirst("(?m)^in force from: .*", "in force from: " + today)
                       .replaceAll("(?<=[ ,{] means: )[^,}\\n]+", "something else "));
           tx.partnerships()
-              .publish(
-                  partnership,
-                  new StoredFramework(version, today, text, text.sha256(), now));
+              .publish(partnership, new StoredFramework(version, today, text, text.sha256(), now));
         });
   }
-
 }

@@ -9,8 +9,6 @@ import static org.candour.deploy.released.ReleasedPapers.MANAGER;
 import static org.candour.deploy.released.ReleasedPapers.RELEASE;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +18,6 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.store.StoredFramework;
 import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.deploy.admin.InstallationFixture;
@@ -28,8 +25,6 @@ import org.candour.deploy.fixture.CaseworkFixture;
 import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
-import org.candour.proof.ByteString;
 
 /**
  * Test fixture: release 1.2.0's confirmed minutes, each with a second version in the current
@@ -51,7 +46,8 @@ record ConfirmedMinutes(InstallationFixture installation) {
 
     office(2).onPeople(MANAGER, new PersonCommand.NamePerson(CHAIR, "David Adler"));
     office(2).onPeople(MANAGER, new PersonCommand.NamePerson(VOTER, "Gareth Pike"));
-    installation.publishWithoutMeanings(MANAGER.partnership(), RELEASE.endOfDay().plus(Duration.ofHours(2)));
+    installation.publishWithoutMeanings(
+        MANAGER.partnership(), RELEASE.endOfDay().plus(Duration.ofHours(2)));
 
     assertThat(words(1, 2)).isEqualTo(confirmed);
     assertThat(String.join(" ", words(3)))

@@ -74,7 +74,8 @@ class NameInvariantTest {
   }
 
   private static void play(World world, ReviewType type) {
-    Simulation simulation = new Simulation(world, Observer.NONE, List.of(Event.DECLARATION_MADE), false);
+    Simulation simulation =
+        new Simulation(world, Observer.NONE, List.of(Event.DECLARATION_MADE), false);
     String reference = simulation.refer(type, Plot.Depth.DEEP);
     Event.ACTIONS_AGREED.strike(Scene.of(world, reference));
     Set<String> compared = new HashSet<>();
@@ -95,7 +96,7 @@ class NameInvariantTest {
       }
     }
     assertThat(simulation.faults()).isEmpty();
- assertThat(named).as("states with a name, after %s", simulation.log()).isPositive();
+    assertThat(named).as("states with a name, after %s", simulation.log()).isPositive();
   }
 
   private static void compare(World world, TenantUser user, String reference, ReviewStatus whole) {

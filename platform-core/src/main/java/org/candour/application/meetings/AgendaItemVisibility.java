@@ -45,8 +45,10 @@ record AgendaItemVisibility(RequestContext request) {
     if (event instanceof MeetingEvent.MeetingRescheduled meetingMoved) {
       return Optional.of(meetingMoved.meeting());
     }
-    if (event instanceof MeetingEvent.MeetingModeChanged changed) { return Optional.of(changed.meeting()); }
-if (event instanceof MeetingEvent.MeetingCancelled meetingCalledOff) {
+    if (event instanceof MeetingEvent.MeetingModeChanged changed) {
+      return Optional.of(changed.meeting());
+    }
+    if (event instanceof MeetingEvent.MeetingCancelled meetingCalledOff) {
       return Optional.of(meetingCalledOff.meeting());
     }
     if (event instanceof MeetingEvent.MeetingFileAttached meetingFileAttached) {

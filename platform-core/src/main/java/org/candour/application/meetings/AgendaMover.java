@@ -1,18 +1,22 @@
 package org.candour.application.meetings;
 
-import org.candour.domain.rule.Reason;
-import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.command.RollbackException;
-import org.candour.engine.meetings.AgendaOrder;
-import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.PartnershipData;
-import org.candour.engine.meetings.BodyFile;
-import org.candour.engine.meetings.MeetingStatus;
+import org.candour.application.common.request.RequestContext;
 import org.candour.domain.journal.MeetingEvent.AgendaOrdered;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.meetings.AgendaOrder;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.meetings.MeetingStatus;
 
 /** Moves an item up or down a meeting's agenda. */
-record AgendaMover(MeetingCommandHandler work, MeetingStatus status, BodyFile bodyFile, PartnershipData.StoredJournal journal) {
+record AgendaMover(
+    MeetingCommandHandler work,
+    MeetingStatus status,
+    BodyFile bodyFile,
+    PartnershipData.StoredJournal journal) {
 
   PartnershipData.StoredJournal move(AgendaCommand.MoveItem command) {
     BusinessAgenda business = BusinessAgenda.of(bodyFile);

@@ -217,7 +217,8 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
       return new UpdatedMeeting(rescheduler.change(changeMeeting), meeting);
     }
     if (command instanceof AgendaCommand.MoveItem moveItem) {
-      return new UpdatedMeeting(new AgendaMover(this, status, bodyFile, journal).move(moveItem), meeting);
+      return new UpdatedMeeting(
+          new AgendaMover(this, status, bodyFile, journal).move(moveItem), meeting);
     }
     if (command instanceof ScheduleCommand.CancelMeeting callOffMeeting) {
       return new UpdatedMeeting(rescheduler.cancel(callOffMeeting), meeting);

@@ -1,9 +1,9 @@
 package org.candour.engine.meetings;
 
-import org.candour.domain.rule.Reason;
-import org.candour.engine.validation.ValidationResult;
 import java.util.Optional;
 import org.candour.domain.journal.MeetingEvent.AgendaOrdered;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.ValidationResult;
 
 /** Validates a change to the order of an agenda. */
 record AgendaOrderValidator(BodyFile bodyFile, MeetingStatus meeting, ValidationResult result) {
@@ -18,9 +18,11 @@ record AgendaOrderValidator(BodyFile bodyFile, MeetingStatus meeting, Validation
         AgendaOrder.of(BusinessAgenda.of(bodyFile), meeting)
             .fix(meeting.meeting())
             .equals(Optional.of(ordered));
-    if (!onlyFixesNumbers && !MinutesStatus.in(meeting.meeting(), bodyFile.journal()).sent().isEmpty()) {
+    if (!onlyFixesNumbers
+        && !MinutesStatus.in(meeting.meeting(), bodyFile.journal()).sent().isEmpty()) {
       result.addViolation(
-          Reason.integrity("item", "The order cannot be changed, because the minutes have been sent."));
+          Reason.integrity(
+              "item", "The order cannot be changed, because the minutes have been sent."));
     }
   }
 }

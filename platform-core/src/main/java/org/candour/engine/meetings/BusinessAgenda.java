@@ -1,6 +1,5 @@
 package org.candour.engine.meetings;
 
-import org.candour.domain.journal.MeetingEvent.AgendaOrdered;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import org.candour.domain.journal.BusinessEvent.QuestionReceived;
 import org.candour.domain.journal.BusinessEvent.StreamLinked;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.MeetingEvent.AgendaOrdered;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
 import org.candour.domain.tenancy.PersonId;
@@ -94,7 +94,10 @@ public final class BusinessAgenda {
 
   /** Returns each order that was recorded for a meeting's agenda, earliest first. */
   List<AgendaOrdered> orders(String meeting) {
-    return journal.active(AgendaOrdered.class).filter(ordered -> ordered.meeting().equals(meeting)).toList();
+    return journal
+        .active(AgendaOrdered.class)
+        .filter(ordered -> ordered.meeting().equals(meeting))
+        .toList();
   }
 
   public Optional<BusinessItem> item(String meeting, String id) {

@@ -1,7 +1,5 @@
 package org.candour.engine.meetings;
 
-import org.candour.domain.journal.MeetingEvent.MeetingModeChanged;
-import org.candour.domain.journal.MeetingEvent;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -27,8 +25,10 @@ import org.candour.domain.journal.AgendaEvent.InvitedToItem;
 import org.candour.domain.journal.AgendaEvent.ItemConcluded;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
+import org.candour.domain.journal.MeetingEvent.MeetingModeChanged;
 import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
@@ -59,12 +59,20 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   static MeetingCalled moved(MeetingCalled called, Journal journal) {
     return new MeetingCalled(
         called.meeting(),
-        latest(MeetingRescheduled.class, called, journal).map(MeetingRescheduled::startsAt).orElse(called.startsAt()),
-        latest(MeetingModeChanged.class, called, journal).map(MeetingModeChanged::mode).orElse(called.mode()));
+        latest(MeetingRescheduled.class, called, journal)
+            .map(MeetingRescheduled::startsAt)
+            .orElse(called.startsAt()),
+        latest(MeetingModeChanged.class, called, journal)
+            .map(MeetingModeChanged::mode)
+            .orElse(called.mode()));
   }
 
-  private static <T extends MeetingEvent> Optional<T> latest(Class<T> kind, MeetingCalled called, Journal journal) {
-    return journal.active(kind).filter(event -> event.meeting().equals(called.meeting())).reduce((earlier, later) -> later);
+  private static <T extends MeetingEvent> Optional<T> latest(
+      Class<T> kind, MeetingCalled called, Journal journal) {
+    return journal
+        .active(kind)
+        .filter(event -> event.meeting().equals(called.meeting()))
+        .reduce((earlier, later) -> later);
   }
 
   /**

@@ -14,12 +14,9 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProtectionCommand;
 import org.candour.domain.criteria.Meanings;
-import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
-import org.candour.domain.journal.ProtectionEvent.Source;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Northshire;
-import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 import org.candour.persistence.OnDatabase;
@@ -35,7 +32,6 @@ class CopiedProtectionsTest {
   private static final String HOUSE = "relationship=mother;address=3 Quince Lane, Oakby;";
   private static final String MARK = "do-not-contact=yes;";
   private static final String SAM = "deputy";
-  
 
   private SearchScenario at;
 
@@ -123,7 +119,7 @@ class CopiedProtectionsTest {
     Siblings earlier = caseOf("Kit Hawthorn", HOUSE);
     Siblings source = caseOf("Ivy Sloe", HOUSE + MARK);
     Siblings later = caseOf("Ash Rowan", HOUSE);
-    
+
     for (Siblings other : List.of(earlier, later)) {
       assertThat(hides(other)).isTrue();
       assertThat(sources(other)).containsExactly(source.reference());
@@ -146,7 +142,8 @@ class CopiedProtectionsTest {
     Siblings lifted = caseOf("Kit Hawthorn", ROS + HOUSE);
     Siblings kept = caseOf("Ash Rowan", ROS + "address=31 Zennor Rise, Oakby");
     assertThat(List.of(lifted, kept)).allMatch(family -> isMarked(family) && hides(family));
-    assertThat(hides(caseOf("Bo Fenn", "relationship=mother;address=31 Zennor Rise, Oakby"))).isFalse();
+    assertThat(hides(caseOf("Bo Fenn", "relationship=mother;address=31 Zennor Rise, Oakby")))
+        .isFalse();
 
     change(lifted, "do-not-contact=no");
     change(source, "note=She has a new job.");

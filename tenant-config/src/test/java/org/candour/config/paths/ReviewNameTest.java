@@ -93,7 +93,10 @@ class ReviewNameTest {
 
     assertThat(ReviewName.of(approved(c).review())).isEqualTo(NAME);
 
-    c.by("teacher").does(new ProgressEvent.StepDone(CaseDriver.REVIEW, "facts", Optional.of("school"), Optional.empty(), Map.of()));
+    c.by("teacher")
+        .does(
+            new ProgressEvent.StepDone(
+                CaseDriver.REVIEW, "facts", Optional.of("school"), Optional.empty(), Map.of()));
     c.by("doctor").does(c.done("analysis")).by("manager").does(c.done("write"));
     assertThat(c.review().isFinished()).isTrue();
     assertThat(new CaseSummariser(c.caseFile(), c.assessment()).summarise("case").reviews())

@@ -30,8 +30,10 @@ class EditEffectsTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void addingAQuestionKeepsTheMainOneWhetherOrNotItIsWritten(boolean written) {
-    if (!written) { author.without(RETURN + ".asks"); }
-PathwayQuestion main = returnQuestions().get(0);
+    if (!written) {
+      author.without(RETURN + ".asks");
+    }
+    PathwayQuestion main = returnQuestions().get(0);
 
     assertThat(
             save(

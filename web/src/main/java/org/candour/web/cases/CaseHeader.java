@@ -27,7 +27,8 @@ import org.candour.web.common.challenges.ChallengeList;
  * @param erased the date on which the case was erased at the end of its retention period; empty if
  *     it was not
  * @param setAside the URL where the business unit closes it; empty if unavailable
- * @param protections the URL of the protections; empty unless the business unit reads text that others cannot
+ * @param protections the URL of the protections; empty unless the business unit reads text that
+ *     others cannot
  * @param guidance the policy's guidance for the work on this page
  */
 public record CaseHeader(
@@ -60,7 +61,7 @@ public record CaseHeader(
         ClosureNotice.of(view, base),
         view.erased().map(LondonTime::format).orElse(""),
         view.canSetAsideNow() ? base + "/set-aside" : "",
-ProtectionLinks.ofCase(view),
+        ProtectionLinks.ofCase(view),
         StepGuidance.onTab(view, activeTab),
         ChallengeList.of(view));
   }
@@ -81,7 +82,7 @@ ProtectionLinks.ofCase(view),
         linked,
         erased,
         setAside,
-protections,
+        protections,
         guidance,
         challenges);
   }

@@ -81,7 +81,10 @@ public record CasePageFactory(CaseView view) {
     return view.history().stream()
         .filter(entry -> entry.sequence() == sequence)
         .findFirst()
-        .map(entry -> new HistoryItem(view.formatter().of(entry), links(entry, ProtectionLinks.of(view))));
+        .map(
+            entry ->
+                new HistoryItem(
+                    view.formatter().of(entry), links(entry, ProtectionLinks.of(view))));
   }
 
   private HistoryItem.Links links(JournalEntry entry, ProtectionLinks protections) {

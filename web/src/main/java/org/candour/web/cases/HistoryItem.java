@@ -23,7 +23,8 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
    * @param confirm lets an attendee confirm or dispute the meeting record
    * @param protections says why part of the entry is withheld from other readers
    */
-  public record Links(String correct, String erase, String proof, String confirm, String protections) {}
+  public record Links(
+      String correct, String erase, String proof, String confirm, String protections) {}
 
   /** A flag that the entry received when it was validated. */
   public record Note(String label, String colour, String message) {

@@ -1,6 +1,5 @@
 package org.candour.web.cases;
 
-import org.candour.engine.tasks.PackTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.core.Response;
@@ -12,6 +11,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.application.work.home.CaseTaskList.Row;
 import org.candour.application.work.home.HomeService;
+import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.Task;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;

@@ -24,7 +24,12 @@ import org.candour.engine.validation.KnownEntry;
  * @param protections see {@link ProtectionLinks#ofReferral}
  */
 public record ReferralSummary(
-    String from, String received, String text, List<FormattedAnswer> keyAnswers, String href, String protections) {
+    String from,
+    String received,
+    String text,
+    List<FormattedAnswer> keyAnswers,
+    String href,
+    String protections) {
 
   private static final int LONGEST = 600;
 
@@ -46,7 +51,8 @@ public record ReferralSummary(
         Stream.of(Meaning.OTHER_AREA, Meaning.PRESENT_SAFETY)
             .flatMap(meaning -> sent.answersMeaning(meaning).stream())
             .toList(),
-        base + "/referrals/" + referral.sequence(), ProtectionLinks.ofReferral(view, referral));
+        base + "/referrals/" + referral.sequence(),
+        ProtectionLinks.ofReferral(view, referral));
   }
 
   private static String withoutAccount(KnownEntry referral, CaseView view) {

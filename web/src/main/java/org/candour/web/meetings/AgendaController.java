@@ -1,16 +1,14 @@
 package org.candour.web.meetings;
 
-import org.candour.domain.journal.AgendaEvent.ItemListed;
-import org.candour.domain.journal.JournalEntry;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.work.worklist.ListService;
-import org.candour.engine.meetings.MeetingStatus;
+import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.common.FlashMessage;
@@ -73,7 +71,13 @@ public class AgendaController extends AbstractTaskController {
 
   /** Opens the item that was listed last, wherever it comes on the agenda. */
   private static String itemUrl(MeetingView meeting) {
-    ItemListed listed = meeting.history().stream().map(JournalEntry::event).filter(ItemListed.class::isInstance).map(ItemListed.class::cast).reduce((earlier, later) -> later).orElseThrow();
+    ItemListed listed =
+        meeting.history().stream()
+            .map(JournalEntry::event)
+            .filter(ItemListed.class::isInstance)
+            .map(ItemListed.class::cast)
+            .reduce((earlier, later) -> later)
+            .orElseThrow();
     return MeetingPage.address(meeting) + Urls.of("items", listed.item());
   }
 

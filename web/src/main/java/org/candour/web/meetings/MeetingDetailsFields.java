@@ -34,8 +34,8 @@ public record MeetingDetailsFields(String place, List<Pick> lengths, String link
   }
 
   /** Returns the form with these details filled in. */
-static FormData with(FormData form, MeetingDetails details) { return form
-        .with(LINK, details.link())
+  static FormData with(FormData form, MeetingDetails details) {
+    return form.with(LINK, details.link())
         .with(PLACE, details.place())
         .with(MINUTES, details.minutes().orElse(MeetingDetails.DEFAULT_MINUTES).toString());
   }

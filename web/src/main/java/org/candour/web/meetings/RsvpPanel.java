@@ -26,7 +26,6 @@ import org.candour.web.common.form.Question.Pick;
  */
 public record RsvpPanel(
     String link,
-    
     List<Row> rows,
     String summary,
     List<Pick> people,
@@ -50,7 +49,6 @@ public record RsvpPanel(
         invitees.stream().flatMap(invitee -> invitee.deputies().stream()).distinct();
     return new RsvpPanel(
         view.details().link(),
-        
         seesAll ? view.expected().stream().map(invitee -> row(view, invitee)).toList() : List.of(),
         seesAll && !view.isOver(now) ? summary(view.expected()) : "",
         picks(

@@ -40,6 +40,7 @@ public record PeopleHistoryPage(List<Link> tabs, boolean chainHolds, List<Histor
             ? PeopleUrls.erase(caller, entry.sequence())
             : "",
         "",
-        "", "");
+        "",
+        "");
   }
 }

@@ -51,7 +51,14 @@ public final class MeetingViewFixture {
 
   /** Numbers these items from 1. */
   public static AgendaOrder order(List<String> items) {
-    return new AgendaOrder(items.stream().map(item -> new AgendaOrder.Position(item, Integer.toString(items.indexOf(item) + 1), false)).toList(), Map.of());
+    return new AgendaOrder(
+        items.stream()
+            .map(
+                item ->
+                    new AgendaOrder.Position(
+                        item, Integer.toString(items.indexOf(item) + 1), false))
+            .toList(),
+        Map.of());
   }
 
   /** Copies the view with this label and these warnings for the case of its first item. */

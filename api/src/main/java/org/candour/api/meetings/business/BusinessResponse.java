@@ -1,6 +1,5 @@
 package org.candour.api.meetings.business;
 
-import org.candour.engine.meetings.AgendaOrder;
 import static org.candour.api.common.json.JsonResponse.nonEmpty;
 
 import java.time.Instant;
@@ -17,6 +16,7 @@ import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.BusinessItem;
 
 /**
@@ -36,7 +36,9 @@ public record BusinessResponse(
 
   /** An item, with the quorum and the voters for its kind of business. */
   public record ItemResponse(
-      String item, Optional<String> number, String title,
+      String item,
+      Optional<String> number,
+      String title,
       Optional<String> summary,
       Optional<String> business,
       boolean inPublic,
@@ -101,7 +103,9 @@ public record BusinessResponse(
   private static ItemResponse item(BusinessView.Item shown, AgendaOrder order) {
     BusinessItem item = shown.item();
     return new ItemResponse(
-        item.id(), order.numberOf(item.id()), item.details().title(),
+        item.id(),
+        order.numberOf(item.id()),
+        item.details().title(),
         nonEmpty(item.details().summary()),
         item.details().business(),
         item.details().inPublic(),

@@ -72,9 +72,7 @@ class JointReviewTest {
 
       MeetingView meeting = book();
       assertThat(MeetingScreen.of(meeting, Optional.empty(), "", DemoFixture.START).agenda())
-          .extracting(
-              entry ->
-                  entry.number() + " " + entry.detail().replaceFirst(", MK-.*", ""))
+          .extracting(entry -> entry.number() + " " + entry.detail().replaceFirst(", MK-.*", ""))
           .containsExactly(
               "1a Panel's recommendation: Rapid Review (adult)",
               "1b Panel's recommendation: Rapid Review (domestic homicide)");

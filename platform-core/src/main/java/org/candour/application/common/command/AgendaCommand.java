@@ -1,6 +1,5 @@
 package org.candour.application.common.command;
 
-import org.candour.engine.meetings.AgendaOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.meetings.AgendaOrder;
 
 /** A command on one agenda item. */
 public sealed interface AgendaCommand extends MeetingCommand {

@@ -1,7 +1,7 @@
 package org.candour.application.common.command;
 
-import org.candour.domain.body.MeetingMode;
 import java.util.Optional;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
@@ -16,7 +16,9 @@ public sealed interface ScheduleCommand extends MeetingCommand {
   /** Replaces every answer that a meeting was booked with. Only what differs is recorded. */
   @Stored("ChangeMeeting")
   @CommandLabel("Change a meeting")
-  record ChangeMeeting(EventTime startsAt, MeetingMode mode, String link, String place, Optional<Integer> minutes) implements ScheduleCommand {}
+  record ChangeMeeting(
+      EventTime startsAt, MeetingMode mode, String link, String place, Optional<Integer> minutes)
+      implements ScheduleCommand {}
 
   /** Cancels the meeting. */
   @Stored("CallOffMeeting")

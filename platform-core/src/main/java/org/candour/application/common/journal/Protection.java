@@ -1,7 +1,5 @@
 package org.candour.application.common.journal;
 
-import org.candour.domain.journal.ProtectionKey;
-import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +22,8 @@ import org.candour.domain.journal.FamilyEvent.RelativeAdded;
 import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PersonEvent.SessionsEnded;
+import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
+import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicReferralEvent.PublicReferralHandled;
 import org.candour.domain.journal.RetentionEvent.HoldLifted;
@@ -45,7 +45,11 @@ import org.candour.engine.family.FamilyFields;
 public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
   /** The details that protect a person. The log says only whether each is set. */
   private static final List<String> FLAGS =
-      List.of(FamilyFields.DO_NOT_CONTACT, ContactFields.SAFETY_WARNING, FamilyFields.HIDE_ADDRESS, ContactFields.LEFT_OUT);
+      List.of(
+          FamilyFields.DO_NOT_CONTACT,
+          ContactFields.SAFETY_WARNING,
+          FamilyFields.HIDE_ADDRESS,
+          ContactFields.LEFT_OUT);
 
   private static final Map<String, Function<JournalEvent, List<Protection>>> BY_KIND =
       Map.ofEntries(
@@ -53,7 +57,7 @@ public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
           kind(ConflictDeclared.class, event -> set(event, "conflict", event.person())),
           kind(ConflictEnded.class, event -> lift(event, "conflict", event.person())),
           kind(ProtectionCarried.class, Protection::ofSource),
- kind(AccessRevoked.class, event -> set(event, "access", event.person())),
+          kind(AccessRevoked.class, event -> set(event, "access", event.person())),
           kind(
               RepresentativeRemoved.class,
               event -> set(event, "part", event.agency(), event.person())),

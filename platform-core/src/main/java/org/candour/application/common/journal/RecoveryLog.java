@@ -1,6 +1,5 @@
 package org.candour.application.common.journal;
 
-import org.candour.domain.body.Actor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -22,6 +21,7 @@ import org.candour.application.common.command.StoredNames;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredEntry;
 import org.candour.application.common.store.StoredValue;
+import org.candour.domain.body.Actor;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -163,7 +163,8 @@ public record RecoveryLog(PartnershipId partnership, TreeHeadDirectory folder) {
       lines.addAll(erased.apply(subjects));
       List<StoredEntry> entries = tx.journals().ofKinds(partnership, subjects, Protection.KINDS);
       lines.addAll(copies(entries));
-      protections(entries,
+      protections(
+              entries,
               entry ->
                   tx.journals()
                       .valuesAt(partnership, Map.of(entry.subject(), Set.of(entry.sequence()))))
@@ -233,7 +234,9 @@ public record RecoveryLog(PartnershipId partnership, TreeHeadDirectory folder) {
     return ofKinds(entries, Protection.COPIED_KINDS).stream()
         .filter(
             stored ->
-                parse(stored).filter(entry -> entry.metadata().by().equals(Actor.SERVICE)).isPresent())
+                parse(stored)
+                    .filter(entry -> entry.metadata().by().equals(Actor.SERVICE))
+                    .isPresent())
         .map(stored -> copyLine(stored.subject(), stored.hash().hex()))
         .toList();
   }

@@ -1,25 +1,25 @@
 package org.candour.application.common.referral;
 
-import org.candour.engine.participants.AccessRecord;
-import org.candour.domain.journal.JournalSubject;
-import org.candour.engine.validation.Journal;
-import java.util.function.Predicate;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.family.CasePeople;
+import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.CaseReferrals;
+import org.candour.engine.validation.Journal;
 
 /**
- * Records which referrals a case's exclusions {@linkplain SpreadingConflicts reach}. A match
- * is never removed, so erasing or correcting a name does not restore access.
+ * Records which referrals a case's exclusions {@linkplain SpreadingConflicts reach}. A match is
+ * never removed, so erasing or correcting a name does not restore access.
  */
 public record ReferralMatcher(ReferralSource in) {
 
@@ -91,7 +91,8 @@ public record ReferralMatcher(ReferralSource in) {
     return people(CaseSubject.of(loaded.assessment().facts()), loaded.caseFile());
   }
 
-  private void store(String caseId, Predicate<CasePeople> matches, Map<String, CasePeople> referrals) {
+  private void store(
+      String caseId, Predicate<CasePeople> matches, Map<String, CasePeople> referrals) {
     repository()
         .addMatches(
             in.partnership(),

@@ -64,7 +64,8 @@ public record ServiceEntries(
     EntryMetadata metadata =
         new EntryMetadata(
             new AtInstant(at),
-            at, by,
+            at,
+            by,
             EntryBasis.ACT,
             framework.version(),
             data.calendar().version());

@@ -1,6 +1,5 @@
 package org.candour.application.meetings.business;
 
-import org.candour.engine.meetings.AgendaOrder;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import org.candour.domain.quorum.vote.CountedVote;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
 import org.candour.engine.meetings.BusinessSitting;
@@ -37,7 +37,9 @@ public record BusinessView(
     Caller caller,
     MeetingStatus meeting,
     Constitution rules,
-    List<Item> items, AgendaOrder order, int hidden,
+    List<Item> items,
+    AgendaOrder order,
+    int hidden,
     List<BusinessAgenda.Question> questions,
     Optional<String> stream,
     Optional<Instant> published,

@@ -1,6 +1,5 @@
 package org.candour.application.meetings.business;
 
-import org.candour.engine.meetings.AgendaOrder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import org.candour.domain.time.OnDate;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
@@ -61,7 +61,7 @@ public record BusinessViewBuilder(RequestContext request, Optional<Instant> sett
   public BusinessView of(BodyFile bodyFile, MeetingStatus meeting, String tag) {
     BusinessAgenda agenda = BusinessAgenda.of(bodyFile);
     AgendaOrder order = AgendaOrder.of(agenda, meeting);
-List<BusinessItem> all = order.sorted(agenda.at(meeting.meeting()), BusinessItem::id);
+    List<BusinessItem> all = order.sorted(agenda.at(meeting.meeting()), BusinessItem::id);
     List<BusinessItem> visible = all.stream().filter(this::isVisible).toList();
     Map<String, List<ItemContent>> content = new ItemContentReader(request, agenda).of(visible);
     List<BusinessView.Item> items =
@@ -76,7 +76,9 @@ List<BusinessItem> all = order.sorted(agenda.at(meeting.meeting()), BusinessItem
         request.caller(),
         meeting.only(Set.of()),
         BusinessSitting.rules(bodyFile, meeting),
-        items, order, all.size() - items.size(),
+        items,
+        order,
+        all.size() - items.size(),
         agenda.questions(meeting.meeting()),
         agenda.stream(meeting.meeting()),
         agenda.publication(meeting.meeting()).map(entry -> entry.metadata().recorded()),

@@ -1,6 +1,5 @@
 package org.candour.application.meetings.business;
 
-import org.candour.engine.meetings.AgendaOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import org.candour.domain.body.Seat;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
@@ -28,7 +28,8 @@ import org.candour.engine.meetings.QuorumRecord;
  * @param published the body's journal as it was when the meeting was published
  * @param items the items that were public then and still are
  */
-record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<BusinessItem> items, AgendaOrder order) {
+record PublicMeetingText(
+    BodyFile published, MeetingStatus meeting, List<BusinessItem> items, AgendaOrder order) {
 
   String write(List<BusinessAgenda.Question> questions, long exempt) {
     List<String> lines = new ArrayList<>();
@@ -56,9 +57,11 @@ record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<Busines
     return lines.stream().filter(line -> !line.isBlank()).collect(Collectors.joining("\n"));
   }
 
-  private String number(BusinessItem item) { return order.numberOf(item.id()).orElseThrow(); }
+  private String number(BusinessItem item) {
+    return order.numberOf(item.id()).orElseThrow();
+  }
 
-static String introduction(MeetingStatus meeting) {
+  static String introduction(MeetingStatus meeting) {
     if (meeting.cancelled()) {
       return "This meeting has been cancelled.";
     }

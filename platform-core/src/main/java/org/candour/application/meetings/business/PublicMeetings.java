@@ -1,6 +1,5 @@
 package org.candour.application.meetings.business;
 
-import org.candour.engine.meetings.AgendaOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
@@ -166,7 +166,8 @@ public record PublicMeetings(
     BusinessAgenda then = BusinessAgenda.of(published);
     BusinessAgenda today = BusinessAgenda.of(current);
     AgendaOrder order = order(current.body(), id);
-    List<BusinessItem> items = order.sorted(then.at(id), BusinessItem::id).stream()
+    List<BusinessItem> items =
+        order.sorted(then.at(id), BusinessItem::id).stream()
             .filter(
                 item ->
                     isPublic(item)

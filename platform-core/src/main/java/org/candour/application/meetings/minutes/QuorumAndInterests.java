@@ -2,7 +2,6 @@ package org.candour.application.meetings.minutes;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;

@@ -14,7 +14,8 @@ import org.candour.application.meetings.MeetingView;
  * @param newParts the number of parts added since the last pack; counted only for users who may
  *     create one
  * @param canCreate whether the viewer may create a pack
- * @param protectedCases the references of its cases that withhold text; none outside the business unit
+ * @param protectedCases the references of its cases that withhold text; none outside the business
+ *     unit
  */
 public record PackListView(
     Caller caller,
@@ -24,10 +25,11 @@ public record PackListView(
     String title,
     List<Line> packs,
     int newParts,
-    boolean canCreate, List<String> protectedCases) {
+    boolean canCreate,
+    List<String> protectedCases) {
   public PackListView {
     packs = List.copyOf(packs);
-protectedCases = List.copyOf(protectedCases);
+    protectedCases = List.copyOf(protectedCases);
   }
 
   /**

@@ -1,8 +1,5 @@
 package org.candour.application.meetings.packs;
 
-import org.candour.application.meetings.BodyJournal;
-import org.candour.domain.journal.MeetingEvent;
-import org.candour.application.common.journal.RollingUpgrade;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,11 +12,13 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.meetings.BodyJournal;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PackNotifier;
@@ -28,6 +27,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Step;
@@ -153,7 +153,7 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
           Reason.input("answers", "Answer only the questions that sending this pack asks."));
     }
     fixNumbers();
-preparer.update();
+    preparer.update();
     tasks().stream()
         .filter(task -> task.obstacle().isEmpty())
         .forEach(task -> complete(context, task, answers));
@@ -183,8 +183,12 @@ preparer.update();
   /** An upgrade must not hold up a pack, so while one is under way the numbers stay open. */
   private void fixNumbers() {
     if (!RollingUpgrade.refuses(MeetingEvent.AgendaOrdered.class, request.tx())) {
-      BodyJournal journal = new BodyJournal(new CommandContext(request, CommandOptions.now()), target.body());
-      meeting().order().fix(target.meeting()).ifPresent(fixed -> journal.add(target.meeting(), fixed));
+      BodyJournal journal =
+          new BodyJournal(new CommandContext(request, CommandOptions.now()), target.body());
+      meeting()
+          .order()
+          .fix(target.meeting())
+          .ifPresent(fixed -> journal.add(target.meeting(), fixed));
     }
   }
 

@@ -29,11 +29,14 @@ record ReferralPassages(DeclaredMeanings meanings, RestrictedWords unsafe) {
     List<Given> details = new ArrayList<>();
     List<Given> said = new ArrayList<>();
     about(parts, Topic.CASE).forEach(part -> details.addAll(part.given()));
-    about(parts, Topic.REFERRAL).flatMap(part -> part.given().stream())
-        .forEach(given -> (AnswerLayout.isBrief(given.question(), given.text()) ? details : said).add(given));
+    about(parts, Topic.REFERRAL)
+        .flatMap(part -> part.given().stream())
+        .forEach(
+            given ->
+                (AnswerLayout.isBrief(given.question(), given.text()) ? details : said).add(given));
     section("Case details", details, List.of(), passages);
     section("What the referrer said", said, List.of(), passages);
-otherPeople(about(parts, Topic.RELATIVE).toList(), passages);
+    otherPeople(about(parts, Topic.RELATIVE).toList(), passages);
     return passages;
   }
 

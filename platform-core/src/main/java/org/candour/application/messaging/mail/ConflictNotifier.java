@@ -1,7 +1,7 @@
 package org.candour.application.messaging.mail;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.store.Ids;
 import org.candour.domain.tenancy.PersonId;
@@ -14,7 +14,7 @@ import org.candour.engine.validation.Authority;
  */
 public record ConflictNotifier(MailEnqueuer context) {
   private static final String KEY_PREFIX = "conflict#";
-  
+
   private static final String REFERRER = KEY_PREFIX + "referrer";
   private static final String UNMANAGED = KEY_PREFIX + "unmanaged";
 

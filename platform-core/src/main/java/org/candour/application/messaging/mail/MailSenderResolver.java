@@ -1,6 +1,5 @@
 package org.candour.application.messaging.mail;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.common.request.CapacityFormatter;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
@@ -56,7 +56,9 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
             .forEach(entries::add);
       }
     }
-    return Stream.concat(entries.stream().map(entry -> entry.metadata().by().person()), rows.stream().flatMap(row -> row.sender().stream()))
+    return Stream.concat(
+            entries.stream().map(entry -> entry.metadata().by().person()),
+            rows.stream().flatMap(row -> row.sender().stream()))
         .filter(members::contains)
         .reduce((earlier, later) -> later)
         .or(

@@ -1,14 +1,5 @@
 package org.candour.application.records.audittrail;
 
-import org.candour.engine.contacts.ContactFields;
-import org.candour.engine.family.FamilyFields;
-import org.candour.engine.protections.WarnedAddresses;
-import org.candour.engine.protections.PersonMarks;
-import org.candour.domain.journal.ProtectionKey;
-import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
-import org.candour.application.common.command.StoredNames;
-import org.candour.domain.body.Actor;
-import org.candour.application.common.journal.LoggedProtection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.candour.application.common.command.StoredNames;
+import org.candour.application.common.journal.LoggedProtection;
 import org.candour.application.common.journal.Protection;
 import org.candour.application.common.referral.ReferralMatcher;
 import org.candour.application.common.referral.ReferralRedaction;
@@ -30,6 +23,7 @@ import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.application.common.store.webhooks.WebhookRepository;
 import org.candour.application.common.store.webhooks.WebhookRow;
 import org.candour.application.people.PartnershipJournal;
+import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent.AccessGranted;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
@@ -49,6 +43,8 @@ import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
+import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
+import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicReferralEvent.PublicReferralHandled;
 import org.candour.domain.journal.RetentionEvent;
@@ -59,7 +55,11 @@ import org.candour.domain.journal.ReturnEvent.ReturnRestricted;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.WebhookEvent.WebhookSwitched;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.protections.PersonMarks;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
@@ -106,7 +106,8 @@ final class ProtectionRepeater {
       JournalEvent event = line.protection().event();
       int start = repeated.size();
       add(event);
-      if (Protection.COPIED_KINDS.contains(StoredNames.of(event.getClass())) && !isCopy.test(line)) {
+      if (Protection.COPIED_KINDS.contains(StoredNames.of(event.getClass()))
+          && !isCopy.test(line)) {
         List<JournalEvent> added = repeated.subList(start, repeated.size());
         originals.addAll(added);
         added.clear();
@@ -146,7 +147,8 @@ final class ProtectionRepeater {
     }
     return lost.stream()
         .map(line -> line.protection().event())
-        .filter(event -> event instanceof ProtectionCarried copy && copied.contains(copy.protection()))
+        .filter(
+            event -> event instanceof ProtectionCarried copy && copied.contains(copy.protection()))
         .toList();
   }
 
@@ -168,7 +170,8 @@ final class ProtectionRepeater {
       listCase(LostPeriod.Kind.PROTECTION_TO_REPEAT);
     } else if (event instanceof ReturnRestricted restriction) {
       restrict(restriction);
-    } else if (event instanceof FamilyMemberChanged || event.answers().containsKey(FamilyFields.HIDE_ADDRESS)) {
+    } else if (event instanceof FamilyMemberChanged
+        || event.answers().containsKey(FamilyFields.HIDE_ADDRESS)) {
       repeated.add(event);
     } else if (event instanceof ContactDetailsRecorded details) {
       warn(details);

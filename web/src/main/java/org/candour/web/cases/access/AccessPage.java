@@ -34,7 +34,11 @@ public record AccessPage(
     boolean canManage,
     List<ContactCard> contact) {
 
-  static AccessPage of(AccessView view, String address, Optional<BusinessUnitContact> contact, Optional<ProtectionsSection> protections) {
+  static AccessPage of(
+      AccessView view,
+      String address,
+      Optional<BusinessUnitContact> contact,
+      Optional<ProtectionsSection> protections) {
     return new AccessPage(
         view.title().contains(view.reference())
             ? view.title()
@@ -46,7 +50,10 @@ public record AccessPage(
         view.readers(),
         view.waiting(),
         view.excluded().stream()
-            .filter(excluded -> protections.stream().noneMatch(shown -> shown.showsConflictOf(excluded.person())))
+            .filter(
+                excluded ->
+                    protections.stream()
+                        .noneMatch(shown -> shown.showsConflictOf(excluded.person())))
             .toList(),
         peopleWithoutConflict(view),
         view.answers(),

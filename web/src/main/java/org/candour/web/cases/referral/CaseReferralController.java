@@ -1,6 +1,5 @@
 package org.candour.web.cases.referral;
 
-import org.candour.web.cases.ProtectionLinks;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -17,6 +16,7 @@ import org.candour.application.cases.referral.SentReferral;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.HistoryItem;
+import org.candour.web.cases.ProtectionLinks;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
@@ -34,7 +34,8 @@ public class CaseReferralController extends AbstractPageController {
       boolean withheld,
       List<SentReferral.Part> parts,
       List<Link> files,
-      String entryHref, String protections) {
+      String entryHref,
+      String protections) {
     static View of(CaseView view, CaseReferral referral, List<FileView> files) {
       return new View(
           CaseHeader.name(view),
@@ -50,7 +51,8 @@ public class CaseReferralController extends AbstractPageController {
                           && file.state() != FileView.State.ERASED)
               .map(file -> ReceivedReferralPage.link(file, CaseHeader.url(view)))
               .toList(),
-          HistoryItem.url(CaseHeader.url(view), referral.sequence()), ProtectionLinks.ofReferral(view, referral));
+          HistoryItem.url(CaseHeader.url(view), referral.sequence()),
+          ProtectionLinks.ofReferral(view, referral));
     }
   }
 

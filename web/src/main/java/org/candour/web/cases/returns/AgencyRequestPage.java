@@ -1,6 +1,5 @@
 package org.candour.web.cases.returns;
 
-import org.candour.web.cases.ProtectionLinks;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.body.Register;
@@ -10,6 +9,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.text.NameComparator;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ProtectionLinks;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -64,7 +64,7 @@ public record AgencyRequestPage(
         CaseHeader.name(view),
         ReturnUrls.request(view, target.review().review()),
         CaseHeader.url(view),
-ProtectionLinks.ofCase(view),
+        ProtectionLinks.ofCase(view),
         target.stepId(),
         target.dueDate().map(LondonTime::format).orElse(""),
         target.timeAllowed(),

@@ -1,7 +1,5 @@
 package org.candour.web.meetings.packs;
 
-import org.candour.web.common.Link;
-import org.candour.web.cases.ProtectionLinks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +7,8 @@ import org.candour.application.meetings.packs.PackCover;
 import org.candour.application.meetings.packs.PackListView;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.ProtectionLinks;
+import org.candour.web.common.Link;
 import org.candour.web.meetings.MeetingPage;
 
 /**
@@ -41,7 +41,9 @@ public record PacksPage(
         view.canCreate(),
         view.packs().stream().anyMatch(pack -> pack.pages() == 0),
         meetingPack(view).orElse(""),
-view.protectedCases().stream().map(reference -> Link.to(reference, ProtectionLinks.url(view.caller(), reference))).toList(),
+        view.protectedCases().stream()
+            .map(reference -> Link.to(reference, ProtectionLinks.url(view.caller(), reference)))
+            .toList(),
         sending.stream().toList());
   }
 

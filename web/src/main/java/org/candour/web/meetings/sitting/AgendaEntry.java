@@ -1,12 +1,12 @@
 package org.candour.web.meetings.sitting;
 
-import org.candour.application.meetings.business.AgendaLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.business.AgendaLine;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
@@ -26,7 +26,8 @@ import org.candour.web.meetings.MeetingPage;
  */
 public record AgendaEntry(
     String id,
-    String number, String title,
+    String number,
+    String title,
     String url,
     String detail,
     String status,
@@ -63,7 +64,9 @@ public record AgendaEntry(
         .findFirst();
   }
 
-  private static AgendaEntry of(MeetingView view, AgendaLine.OfCase line) { ItemStanding item = line.item(); MeetingView.CaseLabel label = line.label();
+  private static AgendaEntry of(MeetingView view, AgendaLine.OfCase line) {
+    ItemStanding item = line.item();
+    MeetingView.CaseLabel label = line.label();
     Optional<String> subject = Optional.ofNullable(view.caseItems().subjects().get(item.item()));
     String outcome = CaseItemPanel.outcome(view, item);
     boolean doubted =
@@ -71,7 +74,8 @@ public record AgendaEntry(
     String status = doubted ? "Awaiting confirmation" : "Concluded";
     return new AgendaEntry(
         item.item(),
-        line.number(), subject.orElse(label.title()),
+        line.number(),
+        subject.orElse(label.title()),
         MeetingPage.address(view) + Urls.of("items", item.item()),
         (outcome.isEmpty() ? label.stepName() : outcome)
             + (subject.isPresent() ? ", " + label.reference() : ""),
@@ -108,7 +112,8 @@ public record AgendaEntry(
             .orElse(false);
     return new AgendaEntry(
         item.item().id(),
-        number, item.title(),
+        number,
+        item.title(),
         MeetingPage.businessUrl(
             view.caller(), view.meeting().body(), view.meeting().meeting(), item.item().id()),
         labels,
@@ -117,8 +122,11 @@ public record AgendaEntry(
         false);
   }
 
-  boolean isListed() { return !number.isEmpty(); }
+  boolean isListed() {
+    return !number.isEmpty();
+  }
 
- public String numbered() { return number.isEmpty() ? title : number + ". " + title;
+  public String numbered() {
+    return number.isEmpty() ? title : number + ". " + title;
   }
 }

@@ -1,7 +1,5 @@
 package org.candour.web.meetings.sitting;
 
-import org.candour.application.common.command.AgendaCommand;
-import org.candour.engine.meetings.AgendaOrder.Direction;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -9,12 +7,13 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
-import org.candour.engine.meetings.MeetingDetails;
+import org.candour.engine.meetings.AgendaOrder.Direction;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
@@ -23,9 +22,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.meetings.MeetingChangeForm;
-import org.candour.web.meetings.MeetingControls;
 import org.candour.web.meetings.MeetingDateWarnings;
-import org.candour.web.meetings.MeetingDetailsFields;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.RsvpPanel;
 
@@ -131,7 +128,8 @@ public class MeetingController extends AbstractMeetingController {
   private Response change(MeetingChangeForm form, FormData data) {
     MeetingDateWarnings warnings =
         form.changesStart(data)
-            ? MeetingDateWarnings.of(data, day -> meetingService.dateWarnings(user(), body, meeting, day))
+            ? MeetingDateWarnings.of(
+                data, day -> meetingService.dateWarnings(user(), body, meeting, day))
             : MeetingDateWarnings.NONE;
     FormFlow flow = form.change(warnings);
     if (warnings.needsConfirmation(data)) {
@@ -140,7 +138,9 @@ public class MeetingController extends AbstractMeetingController {
     return flow.submit(
         data,
         options -> execute(form.command(data), options),
-        view -> redirect(view, form.changesStart(data) ? FlashMessage.RESCHEDULED : FlashMessage.LINKED));
+        view ->
+            redirect(
+                view, form.changesStart(data) ? FlashMessage.RESCHEDULED : FlashMessage.LINKED));
   }
 
   @GET

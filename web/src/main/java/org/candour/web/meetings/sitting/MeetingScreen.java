@@ -33,9 +33,11 @@ public record MeetingScreen(
     return new MeetingScreen(view, business, agenda, open, now);
   }
 
-  MeetingScreen opening(String item) { return of(view, business, item, now); }
+  MeetingScreen opening(String item) {
+    return of(view, business, item, now);
+  }
 
-public Optional<ItemStanding> openCase() {
+  public Optional<ItemStanding> openCase() {
     return open.flatMap(entry -> view.status().item(entry.id()));
   }
 

@@ -154,14 +154,26 @@ class SectionFlowTest {
     assertThat(formIn(refused).text("text")).isEqualTo("New");
   }
 
-@Test
+  @Test
   void saves_ticks_as_one_answer_and_only_once_they_change() {
     String name = SectionInput.EVENTS;
     SectionEditor.Answer events =
-        new SectionEditor.Answer(name, "Events", "", false, "a b", false, List.of(), Map.of("a", "A", "b", "B", "c", "C"));
-    SectionEditor.Open open = new SectionEditor.Open("facts", "2. Facts", "", "", 0, true, false, List.of(), List.of(events));
+        new SectionEditor.Answer(
+            name,
+            "Events",
+            "",
+            false,
+            "a b",
+            false,
+            List.of(),
+            Map.of("a", "A", "b", "B", "c", "C"));
+    SectionEditor.Open open =
+        new SectionEditor.Open(
+            "facts", "2. Facts", "", "", 0, true, false, List.of(), List.of(events));
     SectionFlow<String> flow =
-        new SectionFlow<>(report -> new SectionEditor("/report", editor("").outline(), open, List.of(), Map.of()), FLOW.pages());
+        new SectionFlow<>(
+            report -> new SectionEditor("/report", editor("").outline(), open, List.of(), Map.of()),
+            FLOW.pages());
     FormData shown = formIn(flow.show("", FormData.empty()));
 
     for (List<String> ticks : List.of(List.of("", "a", "b"), List.of("", "a", "c"), List.of(""))) {

@@ -1,6 +1,5 @@
 package org.candour.web.meetings.sitting;
 
-import org.candour.web.RecordCopy;
 import static org.candour.web.TestPageRenderer.flowOf;
 
 import java.time.Instant;
@@ -12,6 +11,7 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -47,7 +47,11 @@ public final class MeetingPages {
         MeetingViewFixture.of(
             business.caller(), business.meeting(), List.of(), List.of(), List.of(), List.of());
     return html(
-        MeetingScreen.of(RecordCopy.with(view, "order", business.order()), Optional.of(business), item, business.now()),
+        MeetingScreen.of(
+            RecordCopy.with(view, "order", business.order()),
+            Optional.of(business),
+            item,
+            business.now()),
         data,
         Optional.empty(),
         business

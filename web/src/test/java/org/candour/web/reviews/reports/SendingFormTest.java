@@ -27,7 +27,17 @@ class SendingFormTest {
     var text = new UncheckedText(Map.of(), 0);
     var signers = new SignerChoice(List.of(), List.of(), Map.of());
     var report =
-        new ReportView(view, review, template, status, new ReportOpening("", List.of(), Optional.empty()), List.of(), true, false, text, signers);
+        new ReportView(
+            view,
+            review,
+            template,
+            status,
+            new ReportOpening("", List.of(), Optional.empty()),
+            List.of(),
+            true,
+            false,
+            text,
+            signers);
     var step = review.type().step("ofsted-and-panel-told").orElseThrow();
     var forms = List.of(SendingForm.view(new ReportSending(report, step), FormView.empty()));
     var page = RecordCopy.with(ReportPage.of(report, FormView.empty()), "stage", "SIGNED");
