@@ -6,6 +6,7 @@ import org.candour.application.policy.VersionService;
 public final class DraftReviewFixture {
   private DraftReviewFixture() {}
 
+  @SuppressWarnings("UnnecessaryAssignment") // no container injects the service
   public static DraftReviewService of(VersionService versions) {
     DraftReviewService service = new DraftReviewService();
     service.versionService = versions;

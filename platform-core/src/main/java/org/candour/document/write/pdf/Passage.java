@@ -66,12 +66,12 @@ public sealed interface Passage {
    *     margin; otherwise empty
    * @param detail small print beside the heading, such as a date
    */
-  record Labelled(String heading, String detail, List<Row> rows) implements Passage {
+  record Labelled(String heading, String detail, List<Labelled.Row> rows) implements Passage {
     public Labelled {
       rows = List.copyOf(rows);
     }
 
-    public Labelled(List<Row> rows) {
+    public Labelled(List<Labelled.Row> rows) {
       this("", "", rows);
     }
 
@@ -87,17 +87,17 @@ public sealed interface Passage {
       }
 
       /** A row under a name or a fixed label, in bold. */
-      public static Row named(String label, Passage... passages) {
-        return new Row(label, true, "", List.of(passages));
+      public static Labelled.Row named(String label, Passage... passages) {
+        return new Labelled.Row(label, true, "", List.of(passages));
       }
 
       /** A row under a question, in plain type. */
-      public static Row asked(String question, Passage... passages) {
-        return new Row(question, false, "", List.of(passages));
+      public static Labelled.Row asked(String question, Passage... passages) {
+        return new Labelled.Row(question, false, "", List.of(passages));
       }
 
-      public Row withNote(String below) {
-        return new Row(label, bold, below, passages);
+      public Labelled.Row withNote(String below) {
+        return new Labelled.Row(label, bold, below, passages);
       }
 
       /** Whether it starts with an outcome, to whose larger type its label is lowered. */
@@ -175,7 +175,7 @@ public sealed interface Passage {
       }
     }
 
-    public record Group(Label heading, List<Row> rows) {
+    public record Group(Label heading, List<StatusTable.Row> rows) {
       /** Returns the text of a row. Only the first has the heading. */
       public List<String> cells(int row) {
         return Stream.concat(
