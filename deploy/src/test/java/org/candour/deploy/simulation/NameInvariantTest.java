@@ -18,9 +18,11 @@ import org.candour.application.reviews.actions.ActionView;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.journey.BuiltPolicy;
 import org.candour.document.write.pdf.Passage;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.ReviewName;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.proof.ByteString;
@@ -42,7 +44,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("One reader sees one name")
 class NameInvariantTest {
   private static final int MOST_ACTS = 120;
-  private static final int STATES_AFTER_NAMING = 2;
 
   static List<Policy> policies() {
     return Policy.namedOr(Policy.distinct());
@@ -76,11 +77,17 @@ class NameInvariantTest {
   private static void play(World world, ReviewType type) {
     Simulation simulation =
         new Simulation(world, Observer.NONE, List.of(Event.DECLARATION_MADE), false);
-    String reference = simulation.refer(type, Plot.Depth.DEEP);
-    Event.ACTIONS_AGREED.strike(Scene.of(world, reference));
+    Optional<String> naming =
+        ReviewOutcome.mainDecisions(type).stream()
+            .flatMap(decision -> decision.options().stream())
+            .filter(option -> option.called().isPresent())
+            .map(DecisionOption::id)
+            .findFirst();
+    String reference = simulation.refer(type, new Plot(world.dice(), Plot.Depth.DEEP, naming));
+
     Set<String> compared = new HashSet<>();
     int named = 0;
-    for (int act = 0; act < MOST_ACTS && named < STATES_AFTER_NAMING; act++) {
+    for (int act = 0; act < MOST_ACTS && named == 0; act++) {
       simulation.playOneAct();
       CaseState state = CaseState.read(world, reference);
       ReviewStatus review = state.assessment().reviews().get(0);
@@ -88,7 +95,10 @@ class NameInvariantTest {
       boolean hasName = ReviewName.called(review).isPresent();
       if (progress.outcome().isPresent()
           && compared.add(hasName + " " + progress.currentStage().map(ReviewStage::name))) {
-        named += hasName ? 1 : 0;
+        if (hasName) {
+          named++;
+          Event.ACTIONS_AGREED.strike(Scene.of(world, reference));
+        }
         world
             .cast()
             .everyone()
