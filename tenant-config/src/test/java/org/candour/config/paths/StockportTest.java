@@ -67,9 +67,9 @@ class StockportTest {
     }
 
     @Test
-    void the_panel_has_two_months_even_if_no_meeting_is_booked() {
+    void the_panel_has_ten_weeks_even_if_no_meeting_is_booked() {
       assertThat(FirstLimit.of(path.review()).map(FirstLimit::due))
-          .contains(LocalDate.of(2026, 5, 2));
+          .contains(LocalDate.of(2026, 5, 11));
     }
 
     @Test
