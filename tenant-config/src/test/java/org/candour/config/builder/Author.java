@@ -63,7 +63,7 @@ public final class Author {
     return withText(new YamlEdit.Remove(path).applyTo(policy.yaml()));
   }
 
-  Author withBlankReview(String name) {
+  public Author withBlankReview(String name) {
     return withText(
         ReviewCopy.blank(policy, name, "learning review", LocalDate.of(2026, 6, 1)).text());
   }

@@ -189,8 +189,12 @@ public final class CaseDriver {
 
   /** Publishes another version of the policy, and moves the case to it. */
   CaseDriver movesTo(Framework next) {
+    return movesTo(next, REVIEW);
+  }
+
+  CaseDriver movesTo(Framework next, String review) {
     versions.add(next.withVersion(versions.size() + 1, LondonTime.dayOf(now)));
-    return does(new CaseMigrationEvent.CaseMigrated(versions.size(), Set.of(REVIEW)));
+    return does(new CaseMigrationEvent.CaseMigrated(versions.size(), Set.of(review)));
   }
 
   /** Submits the events to the engine and appends them if they are accepted. */

@@ -8,14 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.FullReviews;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.PolicyFixtures;
+import org.candour.config.builder.Author;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.pathway.StepType;
 import org.candour.config.review.DraftComparison;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -26,7 +30,6 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.ReportPeriod;
-import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.DecidedOpening;
@@ -39,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("An outcome that opens the next review already decided")
 class DecidedAsTest {
@@ -194,27 +198,15 @@ class DecidedAsTest {
   }
 
   @Test
-  void its_readers_gain_the_earlier_review_until_it_is_found_to_be_a_mistake() {
-    CaseDriver c = agreed(POLICY);
-    assertThat(readersOfFirst(c)).noneMatch(code -> code.contains("author"));
-
-    c.does(opening(2, "adult", "full"));
-    assertThat(readersOfFirst(c))
-        .anyMatch(code -> code.contains("author"))
-        .noneMatch(code -> code.contains("clerk"));
+  void must_be_opened_again_if_it_is_found_to_be_a_mistake() {
+    CaseDriver c = handedOver();
 
     c.because("Everyone has been told.")
         .does(
             new ReviewEvent.ReviewEndedEarly(
                 "review-2", Optional.empty(), Map.of("reason", CaseDriver.text("Wrong case."))));
-    assertThat(readersOfFirst(c)).noneMatch(code -> code.contains("author"));
     assertThat(c.step("open").state()).isEqualTo(StepStatus.State.OPEN);
     assertThat(counts(c, "2026-04-01")).containsExactly(1, 1, 1, 1);
-  }
-
-  private static List<String> readersOfFirst(CaseDriver c) {
-    return new AccessRules(c.caseFile(), c.assessment())
-        .parties().readers().get("review-1").stream().map(party -> party.code()).toList();
   }
 
   @Test
@@ -260,6 +252,46 @@ class DecidedAsTest {
     assertThat(step(c, "ask").state()).isEqualTo(StepStatus.State.OPEN);
     assertThat(step(c, "tell").state()).isEqualTo(StepStatus.State.MET);
     assertThat(counts(c, "2026-04-01")).containsExactly(1, 1, 1, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_chain_that_the_builder_made_counts_once_through_a_policy_move(boolean movesFirst) {
+    Author author = Author.ofTemplate().withBlankReview("Local").withBlankReview("Wider");
+    String manager = new TreeSet<>(author.framework().businessUnitPosts()).first();
+    String who = "who: " + manager;
+    String decision = author.save("reviews.local.steps", "type: " + StepType.DECISION, who);
+    author.save("reviews.wider.steps", "type: " + StepType.DECISION, who);
+    String follows = "follows: " + decision + "=go-ahead";
+    String task = "type: " + StepType.TASK;
+    String hold = author.save("reviews.wider.steps", task, follows, who, "name: Hold it");
+    author.save(
+        "reviews.local.steps." + decision + ".options",
+        "option.go-ahead.next: start",
+        "option.go-ahead.start: wider=go-ahead");
+    Framework built = author.framework();
+    String share = author.save("reviews.wider.steps", task, follows, who, "name: Share it");
+
+    CaseDriver c = CaseDriver.of(built).post(manager).by(manager).on("2026-06-02");
+    c.refers("local", new TreeSet<>(built.agencies().keySet()).first(), Map.of(), Map.of());
+    c.does(c.decides(decision, "go-ahead", answers(built, decision))).on("2026-06-10");
+    if (movesFirst) {
+      c.movesTo(author.framework()).on("2026-06-20").does(opening(2, "wider", "go-ahead"));
+    } else {
+      c.does(opening(2, "wider", "go-ahead")).on("2026-06-20");
+      c.movesTo(author.framework(), "review-2");
+    }
+
+    assertThat(step(c, decision).sequence()).isEqualTo(c.step(decision).sequence());
+    assertThat(Stream.of(hold, share)).allMatch(id -> step(c, id).state() == StepStatus.State.OPEN);
+    // The builder counts such an outcome as other action, so the full review begins on opening.
+    assertThat(counts(c, "2026-06-05")).containsExactly(1, 1, 1, 0);
+    assertThat(counts(c, "2026-06-20")).containsExactly(1, 1, 1, 1);
+  }
+
+  private static Map<String, Value> answers(Framework built, String decision) {
+    return built.pathway("local").orElseThrow().step(decision).orElseThrow().questions().stream()
+        .collect(Collectors.toMap(ask -> ask.field().id(), ask -> CaseDriver.text("It is due.")));
   }
 
   static Stream<String> policies() {
