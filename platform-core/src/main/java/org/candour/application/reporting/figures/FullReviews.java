@@ -52,6 +52,7 @@ public final class FullReviews {
     }
     if (review.route().followsOn()) {
       return review.route().followsDecisionToReview()
+          || review.published().isPresent()
           || isOfFollowOnType(review)
           || !(review.concept().equals(ReviewConcepts.EXERCISE_TYPE)
               || canDecideOn(review, ReviewConcepts.FULL_OUTCOMES));
@@ -61,13 +62,14 @@ public final class FullReviews {
             || framework.pathway(review.type()).filter(FullReviews::needsNoDecision).isPresent());
   }
 
-  /** A follow-on review may be another case or another imported row, with no link to this one. */
+  /**
+   * A follow-on review may be another case or another imported row, with no link to this one. A
+   * review with a report of its own was carried out, whatever it led to.
+   */
   private boolean isCarriedOutElsewhere(ReviewSummary review) {
-    return review.route().handedOver().isPresent()
-        || (!isOfFollowOnType(review)
-            && !review.isRunning()
-            && reported(review).isEmpty()
-            && opensAnotherType);
+    return reported(review).isEmpty()
+        && (review.route().handedOver().isPresent()
+            || (!isOfFollowOnType(review) && !review.isRunning() && opensAnotherType));
   }
 
   private boolean canDecideOn(ReviewSummary review, Set<String> outcomes) {

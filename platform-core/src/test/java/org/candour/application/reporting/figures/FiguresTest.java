@@ -153,6 +153,35 @@ class FiguresTest {
     assertThat(review.in(SECOND_YEAR)).containsOnly(CLOSED, Measure.PASSED_ON);
   }
 
+  private static ReviewSummary.Route chained(boolean followsOn, Optional<LocalDate> handedOver) {
+    return new ReviewSummary.Route(
+        false, true, followsOn, false, handedOver, Optional.empty(), Optional.empty(), List.of());
+  }
+
+  @Test
+  void a_review_that_handed_over_counts_as_a_full_review_only_for_a_report_of_its_own() {
+    review.route = chained(false, Optional.of(SEPTEMBER));
+    assertThat(review.in(SECOND_YEAR)).isEmpty();
+
+    review.signedOff = Optional.of(SECOND_YEAR.first());
+    assertThat(review.in(SECOND_YEAR)).containsOnly(REVIEWS_CONCLUDED);
+
+    review.signedOff = Optional.empty();
+    review.published = Optional.of(SEPTEMBER.plusDays(1));
+    assertThat(review.in(SECOND_YEAR)).containsOnly(REVIEWS_CONCLUDED, REVIEWS_PUBLISHED);
+  }
+
+  @Test
+  void an_exercise_that_follows_on_is_a_full_review_only_if_it_published_one() {
+    review.concept = ReviewConcepts.EXERCISE_TYPE;
+    review.outcome = Optional.empty();
+    review.route = chained(true, Optional.empty());
+    assertThat(review.in(SECOND_YEAR)).containsOnly(OPEN);
+
+    review.published = Optional.of(SEPTEMBER);
+    assertThat(review.in(SECOND_YEAR)).containsOnly(OPEN, REVIEWS_CONCLUDED, REVIEWS_PUBLISHED);
+  }
+
   @Test
   void a_discretionary_review_is_not_called_statutory() {
     review.outcome = Optional.of("discretionary-statutory-review");
