@@ -192,6 +192,17 @@ public record CaseView(
     return !limited().contains(review);
   }
 
+  /** Whether this person reads a review in full, or a later one that opened with its decision. */
+  public boolean readsReturnsOf(String review) {
+    ReviewChain chain = ReviewChain.in(Journal.of(history));
+    return reads(review)
+        || assessment.standingReviews().stream()
+            .map(ReviewStatus::review)
+            .filter(this::reads)
+            .flatMap(chain::decidedIn)
+            .anyMatch(review::equals);
+  }
+
   /**
    * Returns the national date of a review, if a late referral has made it earlier than the local
    * one.

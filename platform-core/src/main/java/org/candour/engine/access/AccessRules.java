@@ -29,9 +29,7 @@ import org.candour.engine.access.Parties.Party;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
-import org.candour.engine.assessment.ReviewChain;
 import org.candour.engine.assessment.ReviewRoles;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.CaseParticipants;
@@ -208,22 +206,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
                 readers
                     .computeIfAbsent(concern.review().review(), review -> new ArrayList<>())
                     .addAll(readers(concern, agencies)));
-    if (whole.reviews().size() > 1) {
-      addReadersOfLaterReviews(readers);
-    }
     return readers;
-  }
-
-  /** Whoever reads a review that opened decided also reads the returns and decision behind it. */
-  private void addReadersOfLaterReviews(Map<String, List<Party>> readers) {
-    ReviewChain chain = ReviewChain.in(caseFile.journal());
-    for (ReviewStatus later : whole.standingReviews()) {
-      List<Party> parties = readers.getOrDefault(later.review(), List.of());
-      chain
-          .decidedIn(later.review())
-          .forEach(
-              earlier -> readers.computeIfAbsent(earlier, id -> new ArrayList<>()).addAll(parties));
-    }
   }
 
   /**

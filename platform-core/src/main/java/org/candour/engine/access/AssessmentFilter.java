@@ -97,6 +97,7 @@ record AssessmentFilter(
     String id = shown.review();
     return !shown.steps().isEmpty()
         || reader.referred(id)
+        || reader.carried().reviews().contains(id)
         || visible.stream()
             .anyMatch(
                 entry ->

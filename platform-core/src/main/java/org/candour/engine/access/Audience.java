@@ -5,7 +5,8 @@ package org.candour.engine.access;
  *
  * <p>A <em>full reader</em> of a review is the business unit, the scrutineer, a person who decides,
  * endorses, hears an escalation of or writes the review once it has reached them, or a person who
- * was granted access on request. The author of an entry in a case may always read it.
+ * was granted access on request. The author of an entry in a case may always read it. A full reader
+ * of a review that opened decided also gets the {@link CarriedEntries}.
  */
 public enum Audience {
   /** The full readers of the entry's review, or of any review if the entry belongs to none. */

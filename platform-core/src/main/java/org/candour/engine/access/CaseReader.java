@@ -24,7 +24,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewAgencies;
-import org.candour.engine.assessment.ReviewChain;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -47,6 +46,7 @@ final class CaseReader {
   private final Map<String, Boolean> reviewerOf = new HashMap<>();
   private @Nullable Set<Long> sharedDocuments;
   private @Nullable Boolean handlesContacts;
+  private @Nullable CarriedEntries carried;
 
   CaseReader(
       CaseFile caseFile, Assessment assessment, PersonId person, Optional<AccessProfile> profile) {
@@ -82,6 +82,13 @@ final class CaseReader {
   boolean reads(String review) {
     return audits
         || (review.equals(ReviewType.OF_CASE) ? !reviews.isEmpty() : reviews.contains(review));
+  }
+
+  CarriedEntries carried() {
+    if (carried == null) {
+      carried = CarriedEntries.of(caseFile.journal(), assessment, this::reads);
+    }
+    return carried;
   }
 
   boolean handlesContacts() {
@@ -317,16 +324,18 @@ final class CaseReader {
   }
 
   /**
-   * The decisions whose outcome they know: the latest before each notice that was sent to them, and
-   * before each duty of theirs.
+   * The decisions whose outcome they know: the latest before each notice that was sent to them, the
+   * latest before each duty of theirs, and one that was carried into a review that they read.
    */
   Set<String> knownOutcomes(ReviewStatus review) {
     Stream<StepStatus> notices =
         review.steps().stream()
             .filter(step -> step.state() == StepStatus.State.MET)
             .filter(step -> wasNotified(review, step.step()));
-    return Stream.concat(notices, duties(review))
-        .flatMap(step -> review.decisionsBefore(step.step()).stream())
+    Stream<StepStatus> told =
+        Stream.concat(notices, duties(review))
+            .flatMap(step -> review.decisionsBefore(step.step()).stream());
+    return Stream.concat(told, review.steps().stream().filter(carried()::includes))
         .map(decision -> decision.step().id())
         .collect(Collectors.toUnmodifiableSet());
   }
@@ -368,17 +377,10 @@ final class CaseReader {
         && reviewerOf.computeIfAbsent(
             review,
             id ->
-                assessment.all().stream()
-                    .filter(found -> isOrFollows(found.review(), id))
-                    .anyMatch(
-                        found -> new ReviewRoles(caseFile, found).isReviewer(person, authority)));
-  }
-
-  /** A reviewer who reads an earlier review through their own has the same limits in both. */
-  private boolean isOrFollows(String review, String earlier) {
-    return review.equals(earlier)
-        || (assessment.reviews().size() > 1
-            && ReviewChain.in(caseFile.journal()).decidedIn(review).anyMatch(earlier::equals));
+                assessment
+                    .review(id)
+                    .filter(found -> new ReviewRoles(caseFile, found).isReviewer(person, authority))
+                    .isPresent());
   }
 
   /** Whether the step that appoints the reviewer has come to them. */

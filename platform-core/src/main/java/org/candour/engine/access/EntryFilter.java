@@ -96,7 +96,7 @@ final class EntryFilter {
   /** The person who linked two cases may since have lost access to the other. */
   private boolean isOwnOrShared(JournalEntry entry) {
     return !(entry.event() instanceof CaseLinkEvent)
-        && (reader.wrote(entry) || reader.isSharedWith(entry));
+        && (reader.wrote(entry) || reader.isSharedWith(entry) || reader.carried().includes(entry));
   }
 
   List<JournalEntry> visible() {
@@ -381,7 +381,9 @@ final class EntryFilter {
     Disclosure amended =
         ReviewJournalIndex.targetEntry(event).map(disclosed::get).orElse(Disclosure.HIDDEN);
     boolean restricted =
-        event instanceof MeetingRecordAnswered && !reader.reads(ReviewType.OF_CASE);
+        event instanceof MeetingRecordAnswered answered
+            && (!reader.reads(ReviewType.OF_CASE)
+                || reader.carried().decisions().contains(answered.sequence()));
     return restricted && amended == Disclosure.WHOLE ? Disclosure.REDACTED : amended;
   }
 

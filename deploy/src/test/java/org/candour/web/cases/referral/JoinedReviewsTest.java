@@ -8,15 +8,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.PublicReferralView;
+import org.candour.application.cases.returns.CaseReturns;
+import org.candour.application.cases.returns.ReceivedReturn;
+import org.candour.application.common.command.AgencyCommand;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.Strictness;
 import org.candour.web.cases.ReferralSummary;
@@ -50,6 +57,7 @@ class JoinedReviewsTest {
             rule: NS-G-01
             referral: { rule: NS-G-01, asks: { where: { name: Where?, takes: short text, rule: NS-G-01 } } }
             steps:
+              returns: { duty: Return sent, who: each involved agency, rule: NS-G-01, asks: { known: { name: What is known?, takes: text, rule: NS-G-01 } } }
               decide: { decision: What next, who: manager, rule: NS-G-01, options: { none: No review, hold: Hold a review }, if they disagree: not set }
               open: { duty: Full review opened, task: Open the full review, who: manager, after: [{ decide: hold }], rule: NS-G-01, done by opening: full, decided as: go }
           full:
@@ -93,11 +101,18 @@ class JoinedReviewsTest {
   }
 
   @Test
-  void opens_the_next_review_with_no_form_and_shows_its_readers_the_decision() {
+  void opens_the_next_review_with_no_form_and_shows_its_readers_the_returns_and_decision() {
     TenantUser mo = desk.user("mo");
     CaseView view = desk.caseOf(acceptAs("local"));
     String reference = view.reference();
     assertThat(DecidedOpeningPage.of(view, "full")).isEmpty();
+    desk.onCase(mo, reference, new AgencyCommand.NameAgencies("review-1", Set.of("council")));
+    Map<String, Value> known = Map.of("known", new Value.Text("Two visits."));
+    desk.onCase(
+        mo,
+        reference,
+        new ProgressCommand.DoStep(
+            "review-1", "returns", Optional.of("council"), Optional.empty(), known));
     desk.onCase(mo, reference, new DecisionCommand.Decide("review-1", "decide", "hold", Map.of()));
     view = desk.view(mo, reference);
     assertThat(
@@ -110,7 +125,15 @@ class JoinedReviewsTest {
     desk.onCase(mo, reference, open);
 
     CaseView read = desk.view(desk.user("dee"), reference);
-    assertThat(read.reads("review-1")).isTrue();
+    assertThat(read.reads("review-1")).isFalse();
+    assertThat(read.history()).anyMatch(entry -> entry.event() instanceof DecisionMade);
+    assertThat(read.readsReturnsOf("review-1")).isTrue();
+    assertThat(new CaseReturns(read, List.of()).earlier(read.assessment().reviews().get(0)))
+        .flatExtracting(ReceivedReturn::answers)
+        .extracting(ReceivedReturn.Answer::text)
+        .containsExactly("Two visits.");
+    assertThat(new CaseReturns(view, List.of()).earlier(view.assessment().reviews().get(0)))
+        .isEmpty();
     assertThat(read.referrals().all()).hasSize(1);
     ReviewStatus next = read.assessment().reviews().get(1);
     assertThat(next.step("scope").orElseThrow().outcome()).contains("go");

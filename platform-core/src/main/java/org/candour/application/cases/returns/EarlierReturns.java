@@ -18,7 +18,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Finds the returns of a review that its steps no longer count, because a step was reopened or a
- * later version of the policy removed it. They are read from the history that the user may see.
+ * later version of the policy removed it. For someone who reads only the review that it opened,
+ * every return is an earlier one. They are read from the history that the user may see.
  */
 record EarlierReturns(CaseView view, ReviewStatus review) {
 
@@ -38,7 +39,7 @@ record EarlierReturns(CaseView view, ReviewStatus review) {
       if (entry.event() instanceof ProgressEvent.StepDone done
           && done.agency().isPresent()
           && !isSentAgain(entry, done, entries)
-          && !isCurrent(entry, done, journal)) {
+          && !(view.reads(review.review()) && isCurrent(entry, done, journal))) {
         duty(review, done.step())
             .map(duty -> ReceivedReturn.earlier(view, asSent(duty, entry, done), entry, files))
             .ifPresent(earlier::add);

@@ -75,7 +75,7 @@ public record ReturnsPage(
       List<ReceivedLine> received,
       List<ReturnCard> open) {}
 
-  /** A return for a step that has since been reopened or removed. */
+  /** A return for an earlier review, or for a step that has since been reopened or removed. */
   public record Earlier(String summary, ReturnCard card) {}
 
   /** A return in the list of those received. */

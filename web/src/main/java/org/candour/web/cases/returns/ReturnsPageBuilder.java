@@ -93,7 +93,7 @@ public record ReturnsPageBuilder(
 
   private List<ReturnsPage.Earlier> earlier(CaseReturns returns) {
     return view.assessment().reviews().stream()
-        .filter(review -> view.reads(review.review()))
+        .filter(review -> view.readsReturnsOf(review.review()))
         .flatMap(review -> returns.earlier(review).stream())
         .map(
             sent ->
