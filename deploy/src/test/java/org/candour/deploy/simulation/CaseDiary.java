@@ -190,9 +190,11 @@ final class CaseDiary {
 
   /** A deadline that had passed before the referral counts from the referral. */
   private List<LocalDate> passed(ReviewStatus review, Set<StepDeadline.State> states) {
-    return Stream.concat(review.steps().stream(), review.retired().stream())
-        .flatMap(StepStatus::occurrences)
-        .flatMap(step -> step.due().stream())
+    Stream<StepDeadline> ofSteps =
+        Stream.concat(review.steps().stream(), review.retired().stream())
+            .flatMap(StepStatus::occurrences)
+            .flatMap(step -> step.due().stream());
+    return Stream.concat(ofSteps, review.lateWorkBeyondSteps().stream())
         .filter(due -> !due.target() && states.contains(due.state()))
         .flatMap(due -> due.dueBefore().stream())
         .map(end -> Collections.max(List.of(LondonTime.dayOf(end), tallied.received)))

@@ -207,6 +207,7 @@ record AssessmentFilter(
         Set.of(),
         reader.handlesContacts() ? review.delays() : List.of(),
         Optional.empty(),
+        List.of(),
         Optional.empty(),
         names.inCase(review));
   }

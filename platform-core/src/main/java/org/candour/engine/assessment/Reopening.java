@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -27,10 +28,14 @@ public record Reopening(
 
   /** Returns the latest entry whose outcome has any step taken again. */
   public static Optional<KnownEntry> latest(ReviewType type, ReviewJournalIndex review) {
+    return all(type, review).max(Comparator.comparing(KnownEntry::sequence));
+  }
+
+  /** Returns every such entry, in no particular order. */
+  public static Stream<KnownEntry> all(ReviewType type, ReviewJournalIndex review) {
     return type.steps().stream()
         .filter(step -> !type.isMatter() && !(step instanceof Step.Obligation))
-        .flatMap(step -> review.of(step.id()).stream().filter(known -> repeats(step, known)))
-        .max(Comparator.comparing(KnownEntry::sequence));
+        .flatMap(step -> review.of(step.id()).stream().filter(known -> repeats(step, known)));
   }
 
   private static boolean repeats(Step step, KnownEntry known) {
@@ -190,6 +195,7 @@ public record Reopening(
 
   private Optional<Step> decidingStep() {
     return ReviewJournalIndex.completedBy(entry.event())
+        .filter(key -> key.review().equals(before.review()))
         .flatMap(key -> before.type().step(key.step()));
   }
 }

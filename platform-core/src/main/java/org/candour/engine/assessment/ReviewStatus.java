@@ -3,6 +3,7 @@ package org.candour.engine.assessment;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ import org.candour.domain.time.EventTime;
  * @param withoutReport the steps that were recorded as signing off or publishing a report that is
  *     missing
  * @param former how it stood before it last moved to another version or was sent back from outside
+ * @param lateWork the deadlines that it missed in work that was then reopened or replaced
  * @param heldOpenBy the gap in its policy that its outcome has reached, so that it cannot end
  * @param disclosedName the name that its outcome gave it, for a reader who may know that name but
  *     is not shown all its steps
@@ -59,6 +61,7 @@ public record ReviewStatus(
     Set<String> withoutReport,
     List<Delay> delays,
     Optional<FormerVersion> former,
+    List<StepDeadline> lateWork,
     Optional<PolicyGap> heldOpenBy,
     Optional<String> disclosedName) {
   public ReviewStatus {
@@ -69,6 +72,7 @@ public record ReviewStatus(
     namedOn = Map.copyOf(namedOn);
     withoutReport = Set.copyOf(withoutReport);
     delays = List.copyOf(delays);
+    lateWork = LazyList.orCopy(lateWork);
   }
 
   /**
@@ -77,6 +81,28 @@ public record ReviewStatus(
    */
   public List<StepStatus> retired() {
     return former.map(FormerVersion::retired).orElse(List.of());
+  }
+
+  /**
+   * Returns the {@link #lateWork} that no finished or retired step accounts for. Returns that came
+   * late against one date are listed once, as they are for a completed step.
+   */
+  public List<StepDeadline> lateWorkBeyondSteps() {
+    List<StepDeadline> shown =
+        Stream.concat(steps.stream(), retired().stream())
+            .flatMap(StepStatus::occurrences)
+            .flatMap(step -> step.due().stream())
+            .filter(due -> due.wasLate() || due.state() == StepDeadline.State.MET)
+            .toList();
+    Set<List<?>> dates = new HashSet<>();
+    List<StepDeadline> beyond = new ArrayList<>();
+    for (StepDeadline late : lateWork) {
+      if (shown.stream().noneMatch(due -> due.covers(late))
+          && (late.met().isEmpty() || dates.add(List.of(late.step(), late.dueBefore())))) {
+        beyond.add(late);
+      }
+    }
+    return beyond;
   }
 
   /** Returns what was already settled under the earliest version that had settled it. */
@@ -107,11 +133,11 @@ public record ReviewStatus(
   }
 
   public ReviewStatus lackingReportAt(Set<String> recorded) {
-    return with(tests, steps, offers, recorded);
+    return with(tests, steps, offers, recorded, lateWork);
   }
 
   public ReviewStatus withOffers(List<Offer> offers) {
-    return with(tests, steps, offers, withoutReport);
+    return with(tests, steps, offers, withoutReport, lateWork);
   }
 
   /** Returns a copy that notes deadlines whose responsible role is vacant. */
@@ -157,6 +183,7 @@ public record ReviewStatus(
         withoutReport,
         delays.stream().filter(delay -> !delay.isOpen()).toList(),
         former,
+        lateWork,
         Optional.empty(),
         disclosedName);
   }
@@ -179,8 +206,12 @@ public record ReviewStatus(
             .filter(u -> u.review().equals(review))
             .map(u -> u.step().id())
             .collect(Collectors.toSet());
-    return with(steps.stream().filter(status -> !gone.contains(status.step().id())).toList())
-        .withOffers(offers.stream().filter(offer -> !gone.contains(offer.step())).toList());
+    return with(
+        tests,
+        steps.stream().filter(status -> !gone.contains(status.step().id())).toList(),
+        offers.stream().filter(offer -> !gone.contains(offer.step())).toList(),
+        withoutReport,
+        new LazyList<>(() -> lateWork.stream().filter(due -> !gone.contains(due.step())).toList()));
   }
 
   ReviewStatus withheld(Optional<String> name) {
@@ -216,19 +247,21 @@ public record ReviewStatus(
         Set.of(),
         List.of(),
         Optional.empty(),
+        List.of(),
         Optional.empty(),
         name);
   }
 
   public ReviewStatus with(List<StepStatus> steps) {
-    return with(tests, steps, offers, withoutReport);
+    return with(tests, steps, offers, withoutReport, lateWork);
   }
 
   private ReviewStatus with(
       List<TestReport> tests,
       List<StepStatus> steps,
       List<Offer> offers,
-      Set<String> withoutReport) {
+      Set<String> withoutReport,
+      List<StepDeadline> lateWork) {
     return new ReviewStatus(
         review,
         type,
@@ -245,12 +278,13 @@ public record ReviewStatus(
         withoutReport,
         delays,
         former,
+        lateWork,
         heldOpenBy,
         disclosedName);
   }
 
   ReviewStatus testedOn(Facts facts) {
-    return with(tests(type, facts), steps, offers, withoutReport);
+    return with(tests(type, facts), steps, offers, withoutReport, lateWork);
   }
 
   /** Returns the steps that send its report, if it has one. */

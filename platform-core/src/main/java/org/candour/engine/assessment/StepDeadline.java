@@ -279,6 +279,38 @@ public record StepDeadline(
                     Optional.empty()));
   }
 
+  /** Returns it as met late if it had passed when the work was done, and otherwise empty. */
+  Optional<StepDeadline> metLateAt(EventTime done) {
+    return missedBy(done)
+        .map(
+            missed ->
+                new StepDeadline(
+                    requirement,
+                    party,
+                    missed.basis,
+                    dueBefore,
+                    message,
+                    State.MET_LATE,
+                    Optional.of(done)));
+  }
+
+  /** Returns whether it is binding, and was met late or missed. */
+  public boolean wasLate() {
+    return !target() && (state == State.MET_LATE || state == State.MISSED);
+  }
+
+  /** Whether it is the same deadline as another, or the one that all the agencies shared. */
+  public boolean covers(StepDeadline other) {
+    return step().equals(other.step()) && sharesDateWith(other);
+  }
+
+  /** The same as {@link #covers}, for work that may have moved to another step. */
+  public boolean sharesDateWith(StepDeadline other) {
+    return target() == other.target()
+        && dueBefore.equals(other.dueBefore)
+        && (agency().isEmpty() || agency().equals(other.agency()));
+  }
+
   /** Returns a copy that is due earlier than calculated, because another step waits for it. */
   StepDeadline cappedAt(Instant end, String waiting, Instant now) {
     State capped = state;

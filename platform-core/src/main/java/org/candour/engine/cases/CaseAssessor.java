@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ReviewEvent.ReviewContinued;
 import org.candour.domain.pathway.PolicyGap;
@@ -31,6 +32,7 @@ import org.candour.engine.assessment.DeemedAnswerResolver;
 import org.candour.engine.assessment.DisagreementBlocks;
 import org.candour.engine.assessment.EarliestDates;
 import org.candour.engine.assessment.InvitedReconsideration;
+import org.candour.engine.assessment.LateWorkReader;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.OutsideSendBack;
@@ -41,6 +43,7 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.SetAsideReviews;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.VersionMove;
@@ -237,6 +240,10 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     Reopening.latest(type, whole)
         .flatMap(entry -> before.apply(entry).map(was -> new Reopening(was, entry, review, about)))
         .ifPresent(reopenings::add);
+    upstreamReopenings(index, whole)
+        .max(Comparator.comparing(KnownEntry::sequence))
+        .flatMap(entry -> before.apply(entry).map(was -> new Reopening(was, entry, review, about)))
+        .ifPresent(reopenings::add);
     SetAsideReviews.in(index.journal())
         .replacedBy(whole.id())
         .forEach(
@@ -273,11 +280,51 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                     back -> back.sequence() > whole.moved().map(KnownEntry::sequence).orElse(0L))
                 .map(back -> back.former(all))
                 .or(() -> move.map(made -> made.former(type, all, review))),
+            new LazyList<>(() -> lateWork(index, whole, type, all)),
             gap,
             Optional.empty());
     return status
         .owedBy(responsible(framework, index, status))
         .lackingReportAt(MissingReport.steps(status, index.journal()));
+  }
+
+  /** Returns the deferrals and send-backs, since a review opened, of those that decided for it. */
+  private Stream<KnownEntry> upstreamReopenings(CaseJournalIndex index, ReviewJournalIndex review) {
+    return index
+        .chain()
+        .decidedIn(review.id())
+        .flatMap(id -> index.review(id).stream())
+        .flatMap(
+            earlier ->
+                caseFile
+                    .frameworks()
+                    .version(earlier.version())
+                    .flatMap(framework -> framework.pathway(earlier.type()))
+                    .stream()
+                    .flatMap(type -> Reopening.all(type, earlier)))
+        .filter(entry -> entry.sequence() > review.opening().sequence());
+  }
+
+  /** A review that was opened by mistake never owed anything. */
+  private List<StepDeadline> lateWork(
+      CaseJournalIndex index, ReviewJournalIndex review, ReviewType type, List<StepStatus> steps) {
+    SetAsideReviews setAside = SetAsideReviews.in(index.journal());
+    if (setAside.isMistake(review.id())) {
+      return List.of();
+    }
+    Optional<KnownEntry> replacement = Optional.ofNullable(setAside.entries().get(review.id()));
+    CaseAssessor unreplaced = replacement.map(this::asBefore).orElse(this);
+    List<KnownEntry> changes = new ArrayList<>(Reopening.all(type, review).toList());
+    upstreamReopenings(index, review).forEach(changes::add);
+    replacement.ifPresent(changes::add);
+    Map<Long, Optional<ReviewStatus>> earlier = new HashMap<>();
+    return new LateWorkReader(
+            review,
+            changes,
+            entry ->
+                earlier.computeIfAbsent(
+                    entry.sequence(), sequence -> unreplaced.before(review.id(), entry)))
+        .read(steps);
   }
 
   /** Carries deadlines through reopenings and the latest move, in the order that they happened. */
@@ -321,11 +368,8 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
 
   /** Reads one review, or the case's own duties, as it stood before an entry. */
   private Optional<ReviewStatus> before(String review, KnownEntry entry) {
-    CaseFile earlier = PreMigrationView.before(caseFile, entry.sequence());
-    CaseAssessor then =
-        new CaseAssessor(
-            earlier, knownAt, Collections.min(List.of(about, entry.happened().start())));
-    CaseJournalIndex index = new CaseJournalIndex(knownAt, earlier);
+    CaseAssessor then = asBefore(entry);
+    CaseJournalIndex index = new CaseJournalIndex(knownAt, then.caseFile);
     return index
         .review(review)
         .flatMap(
@@ -333,6 +377,13 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                 review.equals(ReviewType.OF_CASE)
                     ? then.caseDuties(index, found, List.of())
                     : then.review(index, found));
+  }
+
+  private CaseAssessor asBefore(KnownEntry entry) {
+    return new CaseAssessor(
+        PreMigrationView.before(caseFile, entry.sequence()),
+        knownAt,
+        Collections.min(List.of(about, entry.happened().start())));
   }
 
   private OwnerVacancyCheck responsible(

@@ -35,6 +35,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.SetAsideReviews;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.cases.CaseAssessor;
@@ -120,7 +121,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
   /** Work that was overdue when the case was passed to another area will never be done here. */
   private List<LocalDate> missed(ReviewStatus review, Assessment assessment) {
     CaseAssessor assessor = new CaseAssessor(caseFile, now, assessment.about());
-    Stream<StepDeadline> abandoned =
+    List<StepDeadline> abandoned =
         assessment.closure().stream()
             .flatMap(closure -> assessor.reviewsBefore(closure).stream())
             .filter(led -> led.review().equals(review.review()))
@@ -131,22 +132,50 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
                         .step(step.step().id())
                         .filter(closed -> closed.state() == StepStatus.State.MET)
                         .isEmpty())
-            .flatMap(step -> step.due().stream());
+            .flatMap(step -> step.due().stream())
+            .toList();
+    Stream<StepDeadline> earlier =
+        Stream.concat(
+                review.lateWorkBeyondSteps().stream(), inherited(review, assessment, abandoned))
+            .filter(late -> abandoned.stream().noneMatch(due -> due.covers(late)));
     return Stream.concat(
             passedOn(
                 review,
-                deadlinesOf(review).stream(),
+                Stream.concat(deadlinesOf(review).stream(), earlier),
                 Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED))
                 .stream(),
             passedOn(
                 review,
-                abandoned,
+                abandoned.stream(),
                 Set.of(
                     StepDeadline.State.OVERDUE,
                     StepDeadline.State.MISSED,
                     StepDeadline.State.MET_LATE))
                 .stream())
         .toList();
+  }
+
+  /**
+   * A replaced review is in no figure, so the one that took its place answers for its lateness.
+   * Unfinished work that was carried over with its date counts only there.
+   */
+  private Stream<StepDeadline> inherited(
+      ReviewStatus review, Assessment assessment, List<StepDeadline> abandoned) {
+    SetAsideReviews setAside = SetAsideReviews.in(caseFile.journal().asOf(now));
+    return assessment.reviews().stream()
+        .filter(other -> other.isSetAside() && !review.isSetAside())
+        .filter(other -> setAside.carriedOnBy(other.review()).equals(review.review()))
+        .flatMap(
+            other ->
+                Stream.concat(deadlinesOf(other).stream(), other.lateWorkBeyondSteps().stream()))
+        .filter(StepDeadline::wasLate)
+        .filter(
+            late ->
+                late.met().isPresent()
+                    || Stream.of(deadlinesOf(review), review.lateWork(), abandoned)
+                        .flatMap(List::stream)
+                        .filter(due -> due.wasLate() || due.state() == StepDeadline.State.OVERDUE)
+                        .noneMatch(due -> due.sharesDateWith(late)));
   }
 
   /** A notice that is owed again still counts as it was first given. */

@@ -28,6 +28,7 @@ import org.candour.web.common.ReasonView;
  * View model of one review on the steps page.
  *
  * @param noLongerNeeded the tasks that a decision overtook
+ * @param late the deadlines that were missed in work that has since been reopened or replaced
  * @param ended when and how it ended; empty while it is open
  * @param prohibited the actions that are prohibited in it
  */
@@ -39,6 +40,7 @@ public record ReviewPanel(
     Steps steps,
     List<Finished> finished,
     List<String> noLongerNeeded,
+    List<LateWorkLine> late,
     String ended,
     List<ReasonView> prohibited) {
 
@@ -79,6 +81,7 @@ public record ReviewPanel(
             .filter(StepStatus::overtaken)
             .map(s -> s.step().taskName())
             .toList(),
+        review.lateWorkBeyondSteps().stream().map(due -> LateWorkLine.of(due, view)).toList(),
         review
             .closed()
             .map(closed -> "This review " + closed.displayText())

@@ -3,6 +3,7 @@ package org.candour.web.cases.returns;
 import java.util.List;
 import org.candour.domain.rule.Plural;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.LateWorkLine;
 import org.candour.web.common.Link;
 
 /**
@@ -15,6 +16,7 @@ public record ReturnsPage(
     CaseHeader head,
     List<RequestConfirmation> confirmation,
     List<Group> groups,
+    List<LateWorkLine> late,
     List<Earlier> earlier,
     boolean mailMissing,
     String accessUrl) {

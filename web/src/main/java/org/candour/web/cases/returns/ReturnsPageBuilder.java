@@ -34,6 +34,7 @@ import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.LateWorkLine;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.Link;
 
@@ -86,9 +87,19 @@ public record ReturnsPageBuilder(
         CaseHeader.of(view, ReturnUrls.TAB),
         confirmation.stream().toList(),
         groups,
+        late(),
         earlier(returns),
         view.caller().canChangeCases() && !mailServer,
         view.accessManagement().canManage() ? caseUrl() + "/access" : "");
+  }
+
+  private List<LateWorkLine> late() {
+    return view.assessment().reviews().stream()
+        .filter(review -> view.reads(review.review()))
+        .flatMap(review -> review.lateWork().stream())
+        .filter(due -> due.agency().isPresent())
+        .map(due -> LateWorkLine.of(due, view))
+        .toList();
   }
 
   private List<ReturnsPage.Earlier> earlier(CaseReturns returns) {
@@ -266,7 +277,18 @@ public record ReturnsPageBuilder(
         .flatMap(due -> due.late(view.assessment().about()))
         .map(late -> late + " overdue")
         .or(() -> of.dueDate().map(day -> CaseDates.due(day, today())))
+        .or(() -> missed(of).map(day -> "Missed. First due " + brief(day)))
         .orElse(of.status().isOwed() ? "No due date" : "");
+  }
+
+  /** Returns when a return that is no longer waited for was first due, if it was late by then. */
+  private static Optional<LocalDate> missed(AgencyReturn of) {
+    return Stream.concat(of.step().due().stream(), of.review().lateWork().stream())
+        .filter(due -> of.status() == AgencyReturn.Status.CLOSED && due.wasLate())
+        .filter(due -> due.met().isEmpty() && due.step().equals(of.duty().id()))
+        .filter(due -> due.agency().equals(Optional.of(of.agency())))
+        .flatMap(due -> due.firstDay().stream())
+        .min(Comparator.naturalOrder());
   }
 
   private ReturnRow.Actions actions(AgencyReturn of, Optional<KnownEntry> closure) {

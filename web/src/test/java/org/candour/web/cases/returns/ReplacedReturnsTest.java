@@ -132,6 +132,43 @@ class ReplacedReturnsTest {
         .contains("Earlier returns", "Seen twice.");
   }
 
+  @Test
+  void the_pages_say_which_returns_were_late_when_a_review_was_replaced() {
+    Framework policy =
+        CasePageFixture.policy(
+            DEFERRING
+                    .replace(
+                        "set by case: There is no deadline.",
+                        "within: 1 week\n        of: referral")
+                    .replace("Health } }", "Health }, police: { name: Police } }")
+                    .replace("concept: rapid review", "concept: local review")
+                + """
+                  other:
+                    name: Other review
+                    concept: local review
+                    rule: NS-01
+                    referral: { rule: NS-01 }
+                    steps:
+                      held: { duty: Held, who: manager, rule: NS-01 }
+                """);
+    CasePageFixture replaced =
+        CasePageFixture.of(policy, policy.pathway("local").orElseThrow())
+            .orElseThrow()
+            .onReferral(new AgencyEvent.AgenciesNamed("review-1", Set.of("icb", "police")))
+            .reported(returnFrom("icb"));
+    assertThat(tab(replaced).late()).isEmpty();
+
+    ReturnsPage page = tab(replaced.replacedBy("other"));
+
+    assertThat(page.late())
+        .extracting(line -> line.name() + ". " + line.dates() + " " + line.badge().text())
+        .containsExactly(
+            "Northshire Health: Returns. First due on 9 March 2026. Done on 16 March 2026. Completed 7 days late",
+            "Police: Returns. First due on 9 March 2026. Missed");
+    assertThat(rendered("returns/returns.vm", page))
+        .contains("Late returns", "First due on 9 March 2026.", "Missed. First due 9 Mar");
+  }
+
   private static ReturnsPage tab(CasePageFixture fixture) {
     return new ReturnsPageBuilder(fixture.view(), Map.of(), Map.of(), true)
         .build(Optional.empty(), List.of(), Optional.empty(), 1);
