@@ -11,6 +11,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.CaseReturns;
+import org.candour.application.cases.returns.ReceivedReturn;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
 import org.candour.config.PolicyFixtures;
 import org.candour.config.example.PlayedReview;
 import org.candour.config.pathway.StepType;
@@ -20,16 +25,26 @@ import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Verdict;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.Family;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
+import org.candour.engine.summary.CaseSummariser;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,23 +53,28 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Plays cases of each type of review. Wherever an outcome can have a step taken again, it takes
  * that outcome, both at once and when the open work is late. It also moves the case to a policy
- * with longer limits, before and after.
+ * with longer limits, before and after. It replaces each review, and hands over wherever it can.
  *
  * <p>Each unfinished task must keep its first due date, and stay late if it was. The steps that
- * answer a decision or a draft are left out, because answering the next one is new work.
+ * answer a decision or a draft are left out, because answering the next one is new work. Every
+ * missed deadline must still be on record and in the figures, and every return must still be shown.
  */
 @Tag("invariant")
 @Tag("long")
-@DisplayName("No deferral, send-back or policy move restarts unfinished work")
+@DisplayName(
+    "No deferral, send-back, replacement, handover or move restarts work or hides a return")
 class NothingRestartsInvariantTest {
   private static final long SEED = Long.getLong("candour.simulation.seed", 1);
   private static final List<Integer> DAYS = List.of(1, 400);
   private static final String BUILT = "built";
+  private static final String NEXT = "review-9";
   private static final Pattern LIMIT =
       Pattern.compile("(?<=within: )\\d+(?= (working day|day|week))");
 
   private final List<String> differences = new ArrayList<>();
   private int compared;
+  private int returnsCompared;
+  private int handovers;
 
   static Stream<String> policies() {
     return Stream.concat(
@@ -80,16 +100,19 @@ class NothingRestartsInvariantTest {
       Set<String> tried = new HashSet<>();
       RandomCases cases = new RandomCases(random, framework, type);
       PlayedReview referred = cases.refer(List.of(), Optional.empty());
-      DAYS.forEach(days -> neglected(referred, days, next));
+      DAYS.forEach(days -> replace(neglected(referred, days, next)));
       for (Step step : type.steps()) {
-        if (!waysBack(step).isEmpty() && !tried.contains(step.id())) {
-          cases.finish(step.id(), played -> goBackWhereNew(played, tried, next));
+        if ((!waysBack(step).isEmpty() || step.opens().isPresent()) && !tried.contains(step.id())) {
+          cases.finish(step.id(), played -> changeWhereNew(played, tried, next));
         }
       }
     }
 
     assertThat(differences).as("seed %d", SEED).isEmpty();
     assertThat(compared).as("deadlines compared").isPositive();
+    if (policy.equals(BUILT)) {
+      assertThat(List.of(returnsCompared, handovers)).doesNotContain(0);
+    }
   }
 
   /** Builds a review whose deferral reopens its returns, as earlier releases allowed. */
@@ -106,6 +129,10 @@ class NothingRestartsInvariantTest {
         steps, "type: " + StepType.TASK, "follows: " + decision + "=go-ahead", "name: Review it");
     author.save(
         steps, "type: " + StepType.APPROVAL, "follows: " + decision, "who: independent-scrutineer");
+    author.save(
+        steps + "." + decision + ".options",
+        "option.stop.next: start",
+        "option.stop.start: rapid-review");
     return author.with(
         steps + "." + decision + ".options.defer",
         Map.of("name", "Defer", "reopens", List.of(returns)));
@@ -117,10 +144,18 @@ class NothingRestartsInvariantTest {
         .toList();
   }
 
-  private void goBackWhereNew(PlayedReview played, Set<String> tried, Framework next) {
+  private void changeWhereNew(PlayedReview played, Set<String> tried, Framework next) {
     for (StepStatus status : played.status().steps()) {
       if (status.state() == StepStatus.State.OPEN && tried.add(status.step().id())) {
         waysBack(status.step()).forEach(outcome -> goBack(played, status.step(), outcome, next));
+        if (status.step().opens().isPresent()) {
+          DAYS.forEach(days -> handOver(neglected(played, days, next), status.step()));
+        }
+      }
+      if (status.state() == StepStatus.State.OPEN
+          && status.step().owner() instanceof Owner.ByAgency
+          && tried.add(status.step().id() + " late")) {
+        answerLate(neglected(played, DAYS.get(1), next), status.step(), next);
       }
     }
   }
@@ -135,18 +170,19 @@ class NothingRestartsInvariantTest {
       }
     }
     later.waitDays(days);
-    compare("a move", later.status(), moved(later, next, later.caseFile().journal().size()), "");
+    compare("a move", state(later), moved(later, next, later.caseFile().journal().size()), "");
     return later;
   }
 
   private void goBack(PlayedReview played, Step step, String outcome, Framework next) {
     for (int days : DAYS) {
       PlayedReview later = neglected(played, days, next);
-      ReviewStatus before = later.status();
+      Snapshot before = state(later);
       int size = later.caseFile().journal().size();
       if (later.take(step, outcome).isEmpty()) {
         String change = step.id() + "=" + outcome;
-        compare(change, before, later.status(), step.id());
+        compare(change, before, state(later), step.id());
+        replace(later);
         compare("a move, then " + change, before, moved(later, next, size), step.id());
         compare(
             change + ", then a move",
@@ -157,10 +193,134 @@ class NothingRestartsInvariantTest {
     }
   }
 
-  /** Returns the review as it would be with a move after so many of its entries. */
-  private static ReviewStatus moved(PlayedReview played, Framework next, int position) {
-    CaseFile file = played.caseFile();
+  /** Sends a return late, and then replaces the review or goes back wherever it can. */
+  private void answerLate(PlayedReview played, Step returns, Framework next) {
+    played.take(returns, StepGraph.outcomeIds(returns).stream().findFirst().orElse(""));
+    replace(played);
+    for (StepStatus status : played.status().steps()) {
+      if (status.state() == StepStatus.State.OPEN) {
+        waysBack(status.step()).forEach(outcome -> goBack(played, status.step(), outcome, next));
+      }
+    }
+  }
+
+  /** Replaces a review with another that asks no agency, so that it takes over no return. */
+  private void replace(PlayedReview played) {
     ReviewStatus review = played.status();
+    Snapshot replaced =
+        with(
+            played,
+            played.caseFile().frameworks(),
+            played.caseFile().journal().size(),
+            new ReviewEvent.ReviewOpened(NEXT, review.type().id(), review.agency(), Map.of()),
+            new ReviewEvent.ReviewEndedEarly(review.review(), Optional.of(NEXT), Map.of()));
+    compareRecord("a replacement", state(played), replaced);
+  }
+
+  /** Opens the next review with its own referral and, if the policy allows, already decided. */
+  private void handOver(PlayedReview played, Step duty) {
+    ReviewStatus review = played.status();
+    FrameworkHistory frameworks = played.caseFile().frameworks();
+    int end = played.caseFile().journal().size();
+    JournalEvent opened =
+        new ReviewEvent.ReviewOpened(NEXT, duty.opens().orElseThrow(), review.agency(), Map.of());
+    List<Snapshot> results = new ArrayList<>(List.of(with(played, frameworks, end, opened)));
+    if (duty.decidedAs().isPresent()) {
+      JournalEvent link = new ReviewEvent.ReviewContinued(NEXT, review.review(), duty.decidedAs());
+      results.add(with(played, frameworks, end, opened, link));
+    }
+    for (Snapshot after : results) {
+      handovers++;
+      assertThat(after.review().step(duty.id()).orElseThrow().isDone()).isTrue();
+      compare("a handover", state(played), after, "");
+    }
+  }
+
+  /** A case at one moment, and the review that is being played. */
+  private record Snapshot(CaseFile file, Assessment assessment, ReviewStatus review) {
+    static Snapshot of(CaseFile file, PlayedReview played) {
+      Assessment assessment = Engine.assess(file, played.now(), played.now());
+      return new Snapshot(
+          file, assessment, assessment.review(played.status().review()).orElseThrow());
+    }
+
+    /** Returns the deadlines that have passed without being met in time. */
+    List<StepDeadline> late() {
+      Stream<StepDeadline> ofSteps =
+          Stream.concat(review.steps().stream(), review.retired().stream())
+              .flatMap(StepStatus::occurrences)
+              .flatMap(step -> step.due().stream());
+      return Stream.concat(ofSteps, review.lateWork().stream())
+          .filter(due -> due.wasLate() || due.state() == StepDeadline.State.OVERDUE)
+          .toList();
+    }
+
+    boolean isCountedLate() {
+      return new CaseSummariser(file, assessment)
+          .summarise("case", List.of()).reviews().stream()
+              .flatMap(summary -> summary.conduct().stream())
+              .map(figures -> figures.asAt(LondonTime.dayOf(assessment.about())))
+              .anyMatch(
+                  figures -> figures.count(Concern.LATE) + figures.count(Concern.OVERDUE) > 0);
+    }
+
+    /** Returns the sequence numbers of the returns that the Returns tab can show. */
+    List<Long> returns() {
+      CaseReturns returns = new CaseReturns(view(), List.of());
+      Stream<ReceivedReturn> current =
+          AgencyReturn.in(assessment).stream().flatMap(sent -> returns.read(sent).stream());
+      return Stream.concat(current, returns.earlier(review).stream())
+          .map(sent -> sent.entry().sequence())
+          .toList();
+    }
+
+    private CaseView view() {
+      Framework framework = file.frameworkOf(review).orElseThrow();
+      TenantUser user = new TenantUser(framework.partnership(), new PersonId("manager"));
+      return new CaseView(
+          new Caller(user, "Manager", List.of(), Set.of(), true, false, framework),
+          "case",
+          "",
+          "",
+          framework,
+          file.frameworks(),
+          assessment,
+          file.journal(),
+          List.of(),
+          Map.of(),
+          List.of(),
+          Family.of(file.journal(), assessment.knownAt()).withFacts(assessment.facts(), framework),
+          new CaseView.Restrictions(List.of(), List.of(), Set.of(), List.of(), Set.of()),
+          new CaseView.Permissions(
+              List.of(),
+              List.of(),
+              Set.of(),
+              new CaseView.AccessManagement(false, 0),
+              List.of(),
+              List.of()),
+          "");
+    }
+  }
+
+  private static Snapshot state(PlayedReview played) {
+    return Snapshot.of(played.caseFile(), played);
+  }
+
+  /** Returns the case as it would be with a move after so many of its entries. */
+  private static Snapshot moved(PlayedReview played, Framework next, int position) {
+    ReviewStatus review = played.status();
+    Framework first = played.caseFile().frameworkOf(review).orElseThrow();
+    return with(
+        played,
+        new FrameworkHistory(List.of(first, next)),
+        position,
+        new CaseMigrationEvent.CaseMigrated(next.version(), Set.of(review.review())));
+  }
+
+  /** Returns the case as it would be with these events after so many of its entries. */
+  private static Snapshot with(
+      PlayedReview played, FrameworkHistory frameworks, int position, JournalEvent... events) {
+    CaseFile file = played.caseFile();
     JournalEntry last = file.journal().get(position - 1);
     List<JournalEntry> journal = new ArrayList<>(file.journal());
     EntryMetadata metadata =
@@ -169,16 +329,14 @@ class NothingRestartsInvariantTest {
             played.now(),
             last.metadata().by(),
             EntryBasis.ACT,
-            next.version(),
+            frameworks.versions().stream().mapToInt(Framework::version).max().orElseThrow(),
             last.metadata().calendar());
-    journal.add(
+    Verdict accepted = new Verdict(true, List.of(), Map.of());
+    journal.addAll(
         position,
-        new JournalEntry(
-            last.subject(),
-            0,
-            metadata,
-            new CaseMigrationEvent.CaseMigrated(next.version(), Set.of(review.review())),
-            new Verdict(true, List.of(), Map.of())));
+        Stream.of(events)
+            .map(event -> new JournalEntry(last.subject(), 0, metadata, event, accepted))
+            .toList());
     for (int at = position; at < journal.size(); at++) {
       JournalEntry entry = journal.get(at);
       journal.set(
@@ -186,18 +344,49 @@ class NothingRestartsInvariantTest {
           new JournalEntry(
               entry.subject(), at + 1L, entry.metadata(), entry.event(), entry.verdict()));
     }
-    Framework first = file.frameworks().version(review.version()).orElseThrow();
-    CaseFile moved =
+    return Snapshot.of(
         new CaseFile(
             file.subject(),
             journal,
-            new FrameworkHistory(List.of(first, next)),
+            frameworks,
             file.calendar(),
-            file.appointmentsAt(played.now()));
-    return Engine.assess(moved, played.now(), played.now()).review(review.review()).orElseThrow();
+            file.appointmentsAt(played.now())),
+        played);
   }
 
-  private void compare(String change, ReviewStatus before, ReviewStatus after, String taken) {
+  private void compare(String change, Snapshot before, Snapshot after, String taken) {
+    compareDates(change, before.review(), after.review(), taken);
+    compareRecord(change, before, after);
+  }
+
+  /** Checks that no lateness was cleared, and no return hidden. */
+  private void compareRecord(String change, Snapshot before, Snapshot after) {
+    String where = before.review().type().id() + ", " + change + ": ";
+    List<StepDeadline> late =
+        before.late().stream().filter(due -> isOneOff(before.review(), due)).toList();
+    List<StepDeadline> stillLate = after.late();
+    for (StepDeadline was : late) {
+      if (stillLate.stream().noneMatch(is -> is.covers(was))) {
+        differences.add(where + was.step() + " is no longer " + was.state());
+      }
+    }
+    if (!late.isEmpty() && !after.isCountedLate()) {
+      differences.add(where + "the figures have nothing late");
+    }
+    List<Long> sent = before.returns();
+    returnsCompared += sent.size();
+    if (!after.returns().containsAll(sent)) {
+      differences.add(where + "a return is hidden");
+    }
+  }
+
+  /** Each round of a recurring duty, and each action, has a date of its own. */
+  private static boolean isOneOff(ReviewStatus review, StepDeadline due) {
+    return review.type().step(due.step()).stream()
+        .allMatch(step -> step.recurrence().isEmpty() && !step.items().reportsOnActions());
+  }
+
+  private void compareDates(String change, ReviewStatus before, ReviewStatus after, String taken) {
     for (StepStatus was : before.steps()) {
       Step step = was.step();
       boolean answers = step instanceof Step.Endorsement || step.signsOffDocument();
