@@ -18,6 +18,7 @@ import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.people.Directory;
 import org.candour.web.CasePageFixture;
+import org.candour.web.cases.CasePageFactory;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.Test;
 
@@ -167,6 +168,8 @@ class ReplacedReturnsTest {
             "Police: Returns. First due on 9 March 2026. Missed");
     assertThat(rendered("returns/returns.vm", page))
         .contains("Late returns", "First due on 9 March 2026.", "Missed. First due 9 Mar");
+    assertThat(rendered("cases/steps.vm", new CasePageFactory(replaced.view()).steps()))
+        .contains("Earlier deadlines missed", "Police: Returns", "First due on 9 March 2026.");
   }
 
   private static ReturnsPage tab(CasePageFixture fixture) {
