@@ -69,10 +69,10 @@ public final class MinutesPaper {
                 + ", "
                 + LondonTime.format(view.startsAt().day()));
     return new GeneratedPaper(
-            name,
+            /* title= */ name,
             MARKING,
             passages,
-            title(view),
+            /* fileName= */ title(view),
             Optional.of(new Letterhead(partnership, List.of(), Optional.empty())),
             List.of())
         .styled(view.state() == State.CONFIRMED ? style : style.asDraft("Draft: not confirmed"));
