@@ -15,6 +15,7 @@ import org.candour.engine.access.AccessRules;
 import org.candour.engine.access.AccessSnapshot;
 import org.candour.engine.access.CaseReadership;
 import org.candour.engine.access.CaseVisibilityFilter;
+import org.candour.engine.access.NameSnapshot;
 import org.candour.engine.access.OutstandingDeclarations;
 import org.candour.engine.access.Parties;
 import org.candour.engine.access.VisibleCase;
@@ -166,5 +167,13 @@ public final class AccessEngine {
   public static CaseVisibilityFilter visibility(
       CaseFile caseFile, Assessment assessment, AccessProfile profile) {
     return new CaseVisibilityFilter(caseFile, assessment, profile.person(), Optional.of(profile));
+  }
+
+  /** Returns what a list needs to name each review of a case. A matter goes by its type. */
+  public static List<NameSnapshot> nameSnapshots(CaseFile caseFile, Assessment assessment) {
+    return assessment.reviews().stream()
+        .filter(review -> !review.type().isMatter())
+        .map(review -> NameSnapshot.of(caseFile, assessment, review))
+        .toList();
   }
 }

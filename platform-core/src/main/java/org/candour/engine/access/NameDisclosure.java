@@ -53,7 +53,7 @@ record NameDisclosure(CaseFile caseFile, Assessment assessment, CaseReader reade
   }
 
   /** An action that names no step follows the outcome if it was agreed afterwards. */
-  private static boolean follows(ActionStatus action, ReviewStatus review) {
+  static boolean follows(ActionStatus action, ReviewStatus review) {
     return action
         .step()
         .map(step -> ReviewName.followsOutcome(review, step))

@@ -55,7 +55,8 @@ record PlanReaders(CaseFile caseFile, Assessment whole) {
             .collect(Collectors.toCollection(TreeSet::new)));
   }
 
-  private Stream<String> codes(Owner owner, ReviewStatus review) {
+  /** Returns the codes of those who hold a duty. */
+  Stream<String> codes(Owner owner, ReviewStatus review) {
     return caseFile.frameworkOf(review).stream()
         .flatMap(framework -> codes(owner, review, framework));
   }

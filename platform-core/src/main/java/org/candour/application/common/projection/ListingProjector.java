@@ -27,6 +27,7 @@ public record ListingProjector(CaseFile caseFile, Assessment assessment) {
     return new CaseListing(
         AccessEngine.accessSnapshot(caseFile, assessment, parties),
         reviewers,
+        AccessEngine.nameSnapshots(caseFile, assessment),
         Map.of(),
         ProjectionExpiry.of(caseFile, assessment));
   }

@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +19,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.access.AccessSnapshot;
+import org.candour.engine.access.NameSnapshot;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 
@@ -81,6 +84,23 @@ public record CaseListings(RequestContext request) {
             framework ->
                 listed.access().awaitsDeclaration(request.accessProfile(), framework.access()))
         .isPresent();
+  }
+
+  /**
+   * Returns what the caller calls a review, or empty if only the journal can tell.
+   *
+   * @param owned the ids of any actions in the case that they are known to own
+   */
+  public Optional<String> nameOf(Listed listed, NameSnapshot review, Set<String> owned) {
+    boolean mayDiffer = listed.access().blind() && !request.caller().inBusinessUnit();
+    if (mayDiffer && review.called().isPresent()) {
+      return Optional.empty();
+    }
+    return review.nameFor(
+        request.accessProfile(),
+        listed.access(),
+        opens(listed) && !awaitsDeclaration(listed),
+        owned);
   }
 
   /**

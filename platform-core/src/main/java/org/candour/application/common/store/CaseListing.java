@@ -5,18 +5,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.engine.access.AccessSnapshot;
+import org.candour.engine.access.NameSnapshot;
 
 /**
  * What lists need to know of a case without assessing it, besides its rows in the other
  * projections. It holds no personal text.
  *
  * @param reviewers what awaits the reviewer, for each review that has one
+ * @param names what each review is called, and who is certain to know it
  * @param phases unused, but a node of release 1.1.0 cannot read a listing without it
  * @param expires when time alone may next change the case's projections
  */
 public record CaseListing(
     AccessSnapshot access,
     List<ReviewerWork> reviewers,
+    List<NameSnapshot> names,
     Map<String, Object> phases,
     Optional<Instant> expires) {
   public boolean hasExpired(Instant now) {

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.request.ReviewNames;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.actions.ActionAccessScope;
@@ -22,6 +21,7 @@ import org.candour.application.reviews.actions.ActionAccessPolicy.VisibleActions
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.access.NameSnapshot;
 import org.candour.engine.actions.CaseActions;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
@@ -82,17 +82,18 @@ final class ListedActions {
     Map<String, VisibleActions> cases = new HashMap<>();
     Map<String, List<ActionRow.Source>> sources = new HashMap<>();
     List<ActionItem> visible = visible(items);
-    assess(
-        new ReviewNames(request)
-                .renamedAmong(
-                    visible.stream()
-                        .map(item -> item.row().caseId())
-                        .distinct()
-                        .filter(id -> !assessed.containsKey(id))
-                        .toList())
-                .stream()
-                .map(id -> listed(id).row())
-                .toList());
+    Map<String, Map<String, String>> names = new HashMap<>();
+    List<CaseRow> unnamed = new ArrayList<>();
+    visible.stream()
+        .map(ActionItem::row)
+        .filter(action -> !assessed.containsKey(action.caseId()))
+        .collect(Collectors.groupingBy(ActionRow::caseId))
+        .forEach(
+            (id, actions) ->
+                reviewNames(listed(id), actions)
+                    .ifPresentOrElse(
+                        found -> names.put(id, found), () -> unnamed.add(listed(id).row())));
+    assess(unnamed);
     for (ActionItem item : visible) {
       String id = item.row().caseId();
       if (assessed.containsKey(id)) {
@@ -114,8 +115,33 @@ final class ListedActions {
     request
         .excerpts()
         .read(sequences)
-        .forEach((id, entries) -> cases.put(id, fromExcerpt(listed(id), entries, items)));
+        .forEach(
+            (id, entries) ->
+                cases.put(
+                    id, fromExcerpt(listed(id), entries, items, names.getOrDefault(id, Map.of()))));
     return cases;
+  }
+
+  /** Names the reviews of a case's actions by id, unless only the journal can tell. */
+  private Optional<Map<String, String>> reviewNames(
+      CaseListings.Listed listed, List<ActionRow> actions) {
+    Set<String> owned =
+        actions.stream().filter(scope::owns).map(ActionRow::action).collect(Collectors.toSet());
+    Set<String> reviews =
+        actions.stream()
+            .map(action -> action.source().orElseThrow().review())
+            .collect(Collectors.toSet());
+    Map<String, String> names = new HashMap<>();
+    for (NameSnapshot review : listed.listing().names()) {
+      if (reviews.contains(review.review())) {
+        Optional<String> name = request.listings().nameOf(listed, review, owned);
+        if (name.isEmpty()) {
+          return Optional.empty();
+        }
+        names.put(review.review(), name.get());
+      }
+    }
+    return Optional.of(names);
   }
 
   private void load(List<ActionItem> items) {
@@ -181,7 +207,10 @@ final class ListedActions {
   }
 
   private VisibleActions fromExcerpt(
-      CaseListings.Listed listed, List<JournalEntry> entries, List<ActionItem> items) {
+      CaseListings.Listed listed,
+      List<JournalEntry> entries,
+      List<ActionItem> items,
+      Map<String, String> names) {
     boolean whole = seesCase(listed);
     List<JournalEntry> shown =
         entries.stream()
@@ -204,7 +233,7 @@ final class ListedActions {
         listed.row(),
         Journal.of(entries),
         whole,
-        new CaseActions(whole ? plan : new ActionPlan(List.of(), plan.actions()), types, Map.of()));
+        new CaseActions(whole ? plan : new ActionPlan(List.of(), plan.actions()), types, names));
   }
 
   private Optional<ReviewType> typeOf(ActionRow action) {

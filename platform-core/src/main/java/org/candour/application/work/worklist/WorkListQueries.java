@@ -302,14 +302,13 @@ public record WorkListQueries(RequestContext request) {
   private List<ListRows.CaseRow> rows(
       AccessScope scope, List<CaseRow> cases, Map<String, ListRows.Found> found) {
     VisibleProgress progress = VisibleProgress.of(request, scope, cases);
-    return rows(progress.scope(), cases, found, progress.reviewsOf(cases));
+    return rows(progress, cases, found);
   }
 
   private List<ListRows.CaseRow> rows(
-      AccessScope scope,
-      List<CaseRow> cases,
-      Map<String, ListRows.Found> found,
-      Map<String, List<ReviewProgressRow>> reviews) {
+      VisibleProgress progress, List<CaseRow> cases, Map<String, ListRows.Found> found) {
+    AccessScope scope = progress.scope();
+    Map<String, List<ReviewProgressRow>> reviews = progress.reviewsOf(cases);
     boolean seesAll = request.caller().canSeeAccessLog();
     Map<String, Instant> visible =
         seesAll
@@ -335,7 +334,8 @@ public record WorkListQueries(RequestContext request) {
             .tx()
             .dueDates()
             .earliest(partnership(), scope, DueFilter.overdueAt(request.now()), passed);
-    Map<String, String> names = new ListedReviewNames(request).of(cases, reviews);
+    Map<String, String> names =
+        new ListedReviewNames(request, progress.listings()).of(cases, reviews);
     return cases.stream()
         .map(
             row ->

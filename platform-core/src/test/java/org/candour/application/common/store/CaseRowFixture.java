@@ -23,6 +23,7 @@ public final class CaseRowFixture {
               new AccessSnapshot.Plan(Map.of(), Set.of()),
               false),
           List.of(),
+          List.of(),
           Map.of(),
           Optional.of(Instant.parse("2999-01-01T00:00:00Z")));
 
