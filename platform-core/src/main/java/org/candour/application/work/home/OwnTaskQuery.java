@@ -23,7 +23,6 @@ import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.tasks.ProtectionTask;
-import org.candour.engine.tasks.Task;
 
 /** The one list of a person's tasks, earliest due first. */
 final class OwnTaskQuery {
@@ -91,10 +90,7 @@ final class OwnTaskQuery {
    * These have no due date, so that they are never late work, but must not wait behind the rest.
    */
   private Stream<ListedTask> protectionChecks() {
-    return inCases.ofKinds(Task.Kind.RECHECK).stream()
-        .filter(row -> row.task().step().equals(ProtectionTask.STEP))
-        .limit(MAX_CHECKS)
-        .map(returns::list);
+    return inCases.atStep("", ProtectionTask.STEP, MAX_CHECKS).stream().map(returns::list);
   }
 
   ListRows.Page<ListedTask> page(Due due, int number) {

@@ -73,8 +73,8 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
     return rows(repository().overdueOfOthers(request.partnership(), scope, request.now(), maximum));
   }
 
-  /** Returns everyone's tasks for one step of a review type. */
-  List<ListRows.OpenTask> atStep(String reviewType, String step, int maximum) {
+  /** Returns everyone's tasks for one step of a review type, or of the case if that is empty. */
+  public List<ListRows.OpenTask> atStep(String reviewType, String step, int maximum) {
     return rows(repository().atStep(request.partnership(), scope, reviewType, step, maximum));
   }
 
