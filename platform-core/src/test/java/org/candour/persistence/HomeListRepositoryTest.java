@@ -34,6 +34,7 @@ class HomeListRepositoryTest {
             HomeList.PUBLIC_REFERRALS,
             HomeList.DISCLOSURE_TASKS,
             HomeList.MEETING_RECORDS,
+            HomeList.SENT_PACKS,
             HomeList.OPEN_ACTIONS,
             HomeList.IMPORTED_HISTORY,
             HomeList.SETUP_TASKS,
