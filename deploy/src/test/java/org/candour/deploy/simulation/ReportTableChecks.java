@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.api.reporting.periodreports.PeriodReportResponse;
@@ -32,6 +33,10 @@ record ReportTableChecks(
       Pattern.compile("(?:held|considered|and|,) (\\d+) (?!led to)");
   private static final Pattern SHARE = Pattern.compile("(\\d+ of \\d+) ");
 
+  private static final Pattern NON_STATUTORY =
+      Pattern.compile(
+          "\\. (?:(?:It is not|None is) a statutory review|The total is made up of (\\d+)"
+              + " statutory reviews? and (\\d+) that \\w+ not statutory): “.*");
   private static final List<Phrase> DELAYS =
       Stream.concat(
               Stream.of(DelayKind.values())
@@ -110,8 +115,34 @@ record ReportTableChecks(
     if (!rows().isEmpty()) {
       reading.findings().compared(name);
     }
-    reading.expectSentences(headline, DELAYS);
+    reading.expectSentences(nonStatutory(name, headline), DELAYS);
     reading.expectSentences(note(name));
+  }
+
+  /** Checks how a headline divides its reviews, and returns the rest of it. */
+  private String nonStatutory(String name, String headline) {
+    Matcher split = NON_STATUTORY.matcher(headline);
+    if (!split.find()) {
+      return headline;
+    }
+    List<TalliedReview> reviews =
+        switch (name) {
+          case "open-reviews" -> reading.reviews(Measure.REVIEWS_UNDER_WAY).toList();
+          case "concluded-reviews" -> reading.reviews(Measure.REVIEWS_CONCLUDED).toList();
+          default ->
+              headline.startsWith("We have published")
+                  ? reading.publishedSince().toList()
+                  : reading.reviews(Measure.REVIEWS_PUBLISHED).toList();
+        };
+    long others =
+        reviews.stream().filter(review -> review.isNonStatutory(reading.period().last())).count();
+    reading.expectEqual(
+        headline,
+        split.group(1) == null
+            ? "0 and " + reviews.size()
+            : split.group(1) + " and " + split.group(2),
+        (reviews.size() - others) + " and " + others);
+    return headline.substring(0, split.start());
   }
 
   /** Checks the notes that count the table's own rows, and returns the rest. */

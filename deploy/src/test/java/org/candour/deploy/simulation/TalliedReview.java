@@ -19,6 +19,7 @@ import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSpan;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewName;
 
 /**
  * The days on which things happened to one referral, and what each measure's sentence makes of
@@ -129,7 +130,20 @@ final class TalliedReview {
   }
 
   String kind() {
-    return isFull() ? outcome.orElseThrow().label() : type.name();
+    boolean fallsShort =
+        isFull()
+            && ReviewName.isStatutory(type)
+            && outcome.orElseThrow().concepts().stream()
+                .noneMatch(Set.of("statutory-review", "discretionary-statutory-review")::contains);
+    return outcome
+        .flatMap(option -> ReviewName.givenBy(option, type))
+        .orElse(fallsShort ? "Non-statutory review" : type.name());
+  }
+
+  boolean isNonStatutory(LocalDate day) {
+    return outcomeOn(day).filter(option -> !option.concepts().isEmpty()).isPresent()
+        ? !isStatutory(day)
+        : Set.of("learning review", "learning exercise").contains(type.concept());
   }
 
   boolean isStatutory(LocalDate day) {

@@ -61,8 +61,11 @@ public final class ReviewName {
     return ((Step.Decision) outcome.decision().step()).option(outcome.option());
   }
 
-  /** Earlier policies renamed a review with phases, and their outcomes' labels are names. */
-  private static Optional<String> givenBy(DecisionOption option, ReviewType type) {
+  /**
+   * Returns the name that an outcome gives, if any. Earlier policies renamed a review with phases,
+   * and their outcomes' labels are names.
+   */
+  public static Optional<String> givenBy(DecisionOption option, ReviewType type) {
     boolean labelIsName =
         option.holdsReview()
             && !type.isMatter()
@@ -71,7 +74,8 @@ public final class ReviewName {
     return option.called().or(() -> Optional.of(option.label()).filter(label -> labelIsName));
   }
 
-  private static boolean isStatutory(ReviewType type) {
+  /** Whether the type's own name is that of a statutory review. */
+  public static boolean isStatutory(ReviewType type) {
     return type.concept().equals(STATUTORY)
         || Stream.of(StatutoryReview.values())
             .flatMap(kind -> kind.concept().stream())

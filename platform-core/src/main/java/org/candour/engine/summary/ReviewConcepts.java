@@ -29,5 +29,8 @@ public final class ReviewConcepts {
   /** The type that carries out that outcome. */
   public static final String EXERCISE_TYPE = "learning exercise";
 
+  /** The types that no statute requires. */
+  public static final Set<String> NON_STATUTORY_TYPES = Set.of("learning review", EXERCISE_TYPE);
+
   private ReviewConcepts() {}
 }

@@ -77,7 +77,7 @@ record PaperFigures(Register register, Figures figures, Optional<ThemeIndex> the
       return Optional.empty();
     }
     List<PaperBlock.Line> lines = new ArrayList<>();
-    grouped(all, row -> PolicyWords.kind(row.review()))
+    grouped(all, row -> figures.fullReviews().name(row.review()))
         .forEach(
             (name, rows) -> {
               long out = rows.stream().filter(row -> row.review().published().isPresent()).count();

@@ -11,6 +11,7 @@ import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.progress.ClockSpan;
+import org.candour.engine.progress.ReviewName;
 import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -33,6 +34,41 @@ public final class FullReviews {
 
   public boolean isStatutoryOrDiscretionary(ReviewSummary review) {
     return isFull(review, ReviewConcepts.FULL_OUTCOMES);
+  }
+
+  /**
+   * Returns what a review is called where it is counted. It counts from the day of its decision, so
+   * it takes its outcome's name without waiting for an approval.
+   */
+  public String name(ReviewSummary review) {
+    Optional<ReviewType> type = framework.pathway(review.type());
+    boolean misleads =
+        review.decision().filter(FullReviews::holdsReview).isPresent()
+            && isNonStatutory(review)
+            && type.filter(ReviewName::isStatutory).isPresent();
+    return review
+        .decision()
+        .flatMap(made -> made.called().or(() -> type.flatMap(known -> givenBy(made, known))))
+        .orElse(misleads ? "Non-statutory review" : review.typeName());
+  }
+
+  private static Optional<String> givenBy(ReviewSummary.Decision made, ReviewType type) {
+    return PastReviewSummariser.outcomes(type).stream()
+        .filter(option -> option.id().equals(made.option()))
+        .flatMap(option -> ReviewName.givenBy(option, type).stream())
+        .findFirst();
+  }
+
+  static boolean holdsReview(ReviewSummary.Decision made) {
+    return !Collections.disjoint(made.concepts(), ReviewConcepts.FULL_OUTCOMES);
+  }
+
+  /** Whether a full review is held under no statute, by its outcome or else by its type. */
+  static boolean isNonStatutory(ReviewSummary review) {
+    Set<String> decided = review.decision().map(ReviewSummary.Decision::concepts).orElse(Set.of());
+    return decided.isEmpty()
+        ? ReviewConcepts.NON_STATUTORY_TYPES.contains(review.concept())
+        : Collections.disjoint(decided, ReviewConcepts.STATUTORY_OUTCOMES);
   }
 
   private boolean isFull(ReviewSummary review, Set<String> outcomes) {

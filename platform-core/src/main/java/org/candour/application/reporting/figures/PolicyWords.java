@@ -90,18 +90,45 @@ public record PolicyWords(Figures figures) {
     return Plural.count(rows.size(), common(rows, PolicyWords::fullReviewOf).orElse(REVIEW));
   }
 
-  /** Returns the name of the review that was decided on, or else of the record's type. */
-  public static String kind(ReviewSummary review) {
-    return review
-        .decision()
-        .filter(made -> made.concepts().stream().anyMatch(ReviewConcepts.FULL_OUTCOMES::contains))
-        .map(ReviewSummary.Decision::label)
-        .orElse(review.typeName());
+  /**
+   * Says which of some full reviews are not statutory, without a full stop, since a section's
+   * heading may name only the statutory kind. It is empty if they all are.
+   */
+  public Optional<String> nonStatutory(List<CountedRow> rows) {
+    List<CountedRow> others =
+        CountedRow.matching(rows, row -> FullReviews.isNonStatutory(row.review()));
+    if (others.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, List<CountedRow>> byName = grouped(others, figures.fullReviews()::name);
+    List<String> names = new ArrayList<>();
+    byName.forEach(
+        (name, named) ->
+            names.add("“" + name + "”" + (byName.size() > 1 ? " (" + named.size() + ")" : "")));
+    int statutory = rows.size() - others.size();
+    String split =
+        statutory == 0
+            ? Plural.choose(rows.size(), "It is not", "None is") + " a statutory review"
+            : "The total is made up of %s and %s not statutory"
+                .formatted(
+                    Plural.count(statutory, "statutory review"),
+                    Plural.count(others.size(), "that is", "that are"));
+    return Optional.of(split + ": " + Sentence.and(names));
+  }
+
+  /** Whether {@link #countFullReviews} says what kind they are. */
+  public static boolean areNamed(List<CountedRow> rows) {
+    return common(rows, PolicyWords::fullReviewOf).filter(noun -> !noun.equals(REVIEW)).isPresent();
   }
 
   /** An outcome can be named by a whole sentence, which cannot stand as a noun. */
   private static String fullReviewOf(ReviewSummary review) {
-    String name = kind(review);
+    String name =
+        review
+            .decision()
+            .filter(FullReviews::holdsReview)
+            .map(ReviewSummary.Decision::label)
+            .orElse(review.typeName());
     if (review.decision().isEmpty() || !NAME_OF_REVIEW.matcher(name).matches()) {
       return REVIEW;
     }

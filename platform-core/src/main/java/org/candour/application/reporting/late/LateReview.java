@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.reporting.figures.PolicyWords;
+import org.candour.application.reporting.figures.FullReviews;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.ProgressEvent;
@@ -81,16 +81,17 @@ record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTas
   public Wording wording(LateSources sources) {
     boolean open = sources.canOpen(review);
     return new Wording(
-        (open ? matterTitle(sources) : Optional.<Quote>empty()).orElse(Quote.fixed(name(open))),
+        (open ? matterTitle(sources) : Optional.<Quote>empty())
+            .orElse(Quote.fixed(name(sources, open))),
         sources.name(review),
         review.delay().map(Delay::statusText).orElse(""),
         open ? reason(sources).orElse(Quote.NONE) : Quote.NONE,
         open ? review.path() : "");
   }
 
-  private String name(boolean open) {
+  private String name(LateSources sources, boolean open) {
     if (review.imported()) {
-      return PolicyWords.kind(review) + review.originNote();
+      return new FullReviews(sources.request().framework()).name(review) + review.originNote();
     }
     return open ? review.name() : review.typeName();
   }

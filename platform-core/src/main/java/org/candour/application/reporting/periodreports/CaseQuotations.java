@@ -18,7 +18,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
-import org.candour.application.reporting.figures.PolicyWords;
+import org.candour.application.reporting.figures.FullReviews;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
@@ -93,7 +93,7 @@ final class CaseQuotations {
                 .title()
                 .flatMap(text -> checked(row, text))
             : publishedOn(row).flatMap(day -> publishedTitle(row));
-    return title.orElseGet(() -> PolicyWords.kind(row));
+    return title.orElseGet(() -> new FullReviews(request.framework()).name(row));
   }
 
   private Optional<String> publishedTitle(ReviewSummary row) {

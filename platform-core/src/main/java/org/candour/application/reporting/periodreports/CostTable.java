@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.candour.application.reporting.figures.CountedRow;
-import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.engine.commission.Commission;
@@ -42,7 +41,9 @@ record CostTable(DraftContext draft, PeriodReportTemplate.Section section) {
     all.stream()
         .collect(
             Collectors.groupingBy(
-                spent -> PolicyWords.kind(spent.row().review()), TreeMap::new, Collectors.toList()))
+                spent -> draft.figures.fullReviews().name(spent.row().review()),
+                TreeMap::new,
+                Collectors.toList()))
         .forEach((kind, group) -> add(table, kind, group));
     if (all.isEmpty()) {
       draft.gap(section, "No invoices for reviews were recorded in this period.");

@@ -55,7 +55,8 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
           "We have published "
               + PolicyWords.countFullReviews(since)
               + " since "
-              + LondonTime.format(draft.asAt()),
+              + LondonTime.format(draft.asAt())
+              + unlessNamed(since),
           Layout.PANELS);
     }
     if (!since.isEmpty()) {
@@ -69,7 +70,8 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     return table.list(
         "We published "
             + PolicyWords.countFullReviews(inPeriod)
-            + draft.withdrawals(inPeriod).map(". "::concat).orElse(""),
+            + draft.withdrawals(inPeriod).map(". "::concat).orElse("")
+            + unlessNamed(inPeriod),
         Layout.PANELS);
   }
 
@@ -125,8 +127,16 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
     boolean repeatsPanels =
         !unpublished && reviews(rows).equals(reviews(figures.rows(Measure.REVIEWS_PUBLISHED)));
     return table.list(
-        "We concluded " + PolicyWords.countFullReviews(rows),
+        "We concluded " + PolicyWords.countFullReviews(rows) + unlessNamed(rows),
         repeatsPanels ? Layout.OMITTED : Layout.SENTENCE);
+  }
+
+  private String unlessNamed(List<CountedRow> rows) {
+    return PolicyWords.areNamed(rows) ? "" : nonStatutory(rows);
+  }
+
+  private String nonStatutory(List<CountedRow> rows) {
+    return new PolicyWords(figures).nonStatutory(rows).map(". "::concat).orElse("");
   }
 
   private static Set<ReviewSummary> reviews(List<CountedRow> rows) {
@@ -143,14 +153,15 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
         row ->
             table.line(
                 List.of(row),
-                PolicyWords.kind(row.review()),
+                figures.fullReviews().name(row.review()),
                 ReportPeriod.monthOf(FullReviews.begun(row.review()))));
     int late = figures.fullReviewsPastDate(draft.request.data()).size();
     return table.list(
         Headlines.onDay(draft.asAt())
             + Headlines.were(rows.size(), "review")
             + " under way"
-            + (late == 0 ? "" : ", of which " + late + " had missed the date set for completion"),
+            + (late == 0 ? "" : ", of which " + late + " had missed the date set for completion")
+            + nonStatutory(rows),
         Layout.SENTENCE);
   }
 

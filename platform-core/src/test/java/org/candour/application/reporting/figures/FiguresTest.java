@@ -39,6 +39,7 @@ class FiguresTest {
     ReviewSummary.Kind kind = ReviewSummary.Kind.REVIEW;
     String concept = "rapid review";
     boolean joint;
+    Optional<String> called = Optional.empty();
     Optional<String> outcome = Optional.of("statutory-review");
     Optional<FirstLimit> limit = Optional.empty();
     Optional<LocalDate> signedOff = Optional.empty();
@@ -74,7 +75,10 @@ class FiguresTest {
                       id,
                       id,
                       joint ? Set.of(id, ReviewConcepts.JOINT) : Set.of(id),
-                      Optional.of(DECIDED))),
+                      Optional.of(DECIDED),
+                      false,
+                      Optional.empty(),
+                      called)),
           limit,
           signedOff,
           published,
@@ -193,6 +197,42 @@ class FiguresTest {
             List.of(review.summary()));
     assertThat(new PolicyWords(figures).ledTo())
         .isEqualTo("led to a statutory or discretionary review");
+  }
+
+  private static Optional<String> nonStatutory(String... outcomes) {
+    List<ReviewSummary> reviews = Stream.of(outcomes).map(FiguresTest::decidedAs).toList();
+    Figures figures =
+        new Figures(new FullReviews(Northshire.FIRST), FIRST_YEAR, FIRST_YEAR.last(), reviews);
+    return new PolicyWords(figures).nonStatutory(figures.rows(REVIEWS_UNDER_WAY));
+  }
+
+  private static ReviewSummary decidedAs(String outcome) {
+    Review decided = new Review();
+    decided.outcome = Optional.of(outcome);
+    return decided.summary();
+  }
+
+  @Test
+  void a_count_says_which_reviews_are_not_statutory() {
+    assertThat(nonStatutory("learning-review")).contains("It is not a statutory review: “Rapid”");
+    assertThat(nonStatutory("statutory-review", "learning-review", "learning-review"))
+        .contains(
+            "The total is made up of 1 statutory review and 2 that are not statutory: “Rapid”");
+  }
+
+  @Test
+  void a_count_of_statutory_reviews_needs_no_explanation() {
+    assertThat(nonStatutory("statutory-review", "discretionary-statutory-review")).isEmpty();
+  }
+
+  @Test
+  void a_review_is_counted_under_its_name_and_not_the_label_of_its_outcome() {
+    FullReviews reviews = new FullReviews(Northshire.FIRST);
+    review.outcome = Optional.of("learning-review");
+    assertThat(reviews.name(review.summary())).isEqualTo("Rapid");
+
+    review.called = Optional.of("Thematic review");
+    assertThat(reviews.name(review.summary())).isEqualTo("Thematic review");
   }
 
   @Test
