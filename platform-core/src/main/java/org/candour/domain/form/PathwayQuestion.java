@@ -178,6 +178,15 @@ public record PathwayQuestion(
         && rule.filter(r -> r.level() != Enforcement.REFUSE).isPresent();
   }
 
+  /** Returns what is said of an answer that is not the required one, if its rule only warns. */
+  public Optional<Reason> warning(Map<String, Value> answers) {
+    return onlyWarns() && isDeparture(answers) ? validate(answers) : Optional.empty();
+  }
+
+  private boolean onlyWarns() {
+    return rule.filter(r -> r.level().compareTo(Enforcement.WARN) >= 0).isPresent();
+  }
+
   /** Whether the question that may be answered in place of this one has an answer. */
   public boolean isExcusedBy(Map<String, Value> answers) {
     return unlessAnswered.map(answers::get).filter(value -> !Field.isBlank(value)).isPresent();
@@ -231,7 +240,12 @@ public record PathwayQuestion(
                 Reason.of(
                         r,
                         field.id(),
-                        "“" + field.label() + "” " + describeAnswer(value) + r.text())
+                        "“"
+                            + field.label()
+                            + "” "
+                            + describeAnswer(value)
+                            + (onlyWarns() ? "The rule that warns of this reads: " : "")
+                            + r.text())
                     .withRemedy("Change your answer once this requirement is met."));
   }
 

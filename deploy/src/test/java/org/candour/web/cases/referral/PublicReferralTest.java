@@ -153,6 +153,29 @@ class PublicReferralTest {
   }
 
   @Test
+  void is_stopped_by_an_answer_only_if_its_rule_refuses_and_is_otherwise_flagged() {
+    desk.changePolicy(
+        "asks: { what-happened:",
+        "asks: { needs: { name: Has needs, takes: yes or no, personal: no, must be: yes, rule: NS-G-02, says: An adult has died., cites: Handbook, level: warn },"
+            + " agreed: { name: Agreed, takes: yes or no, personal: no, must be: yes, rule: NS-G-01 }, what-happened:");
+    FormData answers = desk.answers("A fall.").with("policy", "2").with("answer-needs", "no");
+    assertThat(desk.flow(answers.with("answer-agreed", "no")).form().errors())
+        .extracting(error -> error.control())
+        .containsExactly("answer-agreed");
+
+    FormData agreed = answers.with("answer-agreed", "yes");
+    assertThat(desk.flow(agreed).form().errors()).isEmpty();
+    String referral = done(desk.send(agreed)).reference();
+
+    String warning =
+        "“Has needs” has the answer no. The rule that warns of this reads: An adult has died.";
+    assertThat(desk.view("mo", referral).warnings()).containsExactly(warning);
+    assertThat(desk.accept(referral).history().toString()).contains(warning);
+    String met = done(desk.send(agreed.with("answer-needs", "yes"))).reference();
+    assertThat(desk.view("mo", met).warnings()).isEmpty();
+  }
+
+  @Test
   void loses_no_answer_to_a_policy_change_on_the_same_day() {
     String referral = desk.sent("A fall.");
     desk.changePolicy("what-happened", "concerns");

@@ -3,10 +3,12 @@ package org.candour.application.cases.referral;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.domain.pathway.ReferralWarning;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 
 /**
@@ -63,9 +65,16 @@ public record PublicReferralView(
         .flatMap(
             referral ->
                 referral.framework().pathway(item.row().type()).stream()
-                    .flatMap(type -> type.referral().warningsFor(referral.facts()).stream()))
-        .map(ReferralWarning::advice)
+                    .flatMap(type -> warnings(type.referral(), referral)))
         .toList();
+  }
+
+  private static Stream<String> warnings(ReviewType.Referral form, SentReferral sent) {
+    return Stream.concat(
+        form.warningsFor(sent.facts()).stream().map(ReferralWarning::advice),
+        form.questions().stream()
+            .flatMap(question -> question.warning(sent.referral().answers()).stream())
+            .map(Reason::message));
   }
 
   public List<FileView> files() {

@@ -192,7 +192,7 @@ record ReferralForm(
     List<FormAnswers> parts = new ArrayList<>();
     questions.stream().filter(this::isFact).map(this::answerFromFact).forEach(parts::add);
     parts.add(
-        FormAnswers.of(
+        FormAnswers.allowingWarnings(
             questions.stream()
                 .filter(question -> !isFamilyQuestion(question) && !isFact(question))
                 .toList(),
@@ -209,7 +209,10 @@ record ReferralForm(
         allFacts().recordedValue(id).map(value -> Map.of(id, value.open())).orElse(Map.of());
     return new FormAnswers(
         answer,
-        question.validate(answer).filter(reason -> !isInvalid(id)).stream()
+        question
+            .validate(answer)
+            .filter(reason -> !isInvalid(id) && question.warning(answer).isEmpty())
+            .stream()
             .map(reason -> FieldError.of(reason, factControl(id)))
             .toList());
   }

@@ -47,6 +47,19 @@ public record FormAnswers(Map<String, Value> values, List<FieldError> errors) {
     return new FormAnswers(read.values(), errors);
   }
 
+  /** As {@link #of}, but accepts an answer whose rule only warns, which the engine then flags. */
+  public static FormAnswers allowingWarnings(List<PathwayQuestion> questions, FormData formData) {
+    FormAnswers strict = of(questions, formData);
+    Set<String> warned =
+        questions.stream()
+            .filter(question -> question.warning(strict.values()).isPresent())
+            .map(question -> ANSWER + question.field().id())
+            .collect(Collectors.toSet());
+    return new FormAnswers(
+        strict.values(),
+        strict.errors().stream().filter(error -> !warned.contains(error.control())).toList());
+  }
+
   /**
    * As {@link #of}, for a form that can ask why the procedure was not followed. An answer that
    * breaks a rule is accepted with a reason, unless the rule always refuses.
