@@ -61,7 +61,8 @@ record ReviewContinuations(CommandContext context, CaseRow row, Journal journal)
         || RollingUpgrade.refuses(ReviewContinued.class, context.tx())
         || new CaseReferrals(journal, context.data().history().versions())
             .all().stream()
-                .anyMatch(sent -> !sent.openedReview() && sent.type().equals(next.type()))) {
+                .filter(sent -> !sent.openedReview() && !sent.openedAnotherOwnType())
+                .anyMatch(sent -> sent.type().equals(next.type()))) {
       return Optional.empty();
     }
     List<ReviewOpened> earlier =

@@ -14,6 +14,9 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Referrer;
@@ -29,7 +32,7 @@ import org.candour.engine.validation.KnownEntry;
  * @param entry the entry that holds its answers, dated when the referral was received
  * @param framework the version of the policy whose form was filled in
  * @param people the person referred, then the others
- * @param acceptance the opening of the review led by another area as which it was accepted
+ * @param acceptance the opening of the review of another type as which it was accepted
  */
 public record CaseReferral(
     KnownEntry entry,
@@ -58,6 +61,11 @@ public record CaseReferral(
 
   public boolean openedReview() {
     return entry.event() instanceof ReviewEvent.ReviewOpened;
+  }
+
+  /** Whether it opened its case as another of the partnership's own types than it asked for. */
+  public boolean openedAnotherOwnType() {
+    return acceptance.filter(opening -> !opening.isLedElsewhere()).isPresent();
   }
 
   /** Returns the entry that holds the answer to a question. */
@@ -183,29 +191,51 @@ public record CaseReferral(
         .toList();
   }
 
-  /** Whether this opening was made from that referral, and contradicts none of its answers. */
+  /** Whether this opening was made from that referral. */
   boolean accepts(CaseReferral sent) {
     return openedReview()
         && !sent.openedReview()
         && review.equals(sent.review())
-        && framework.pathway(type).filter(ReviewType::isLedElsewhere).isPresent()
         && entry.entry().metadata().recorded().equals(sent.entry().entry().metadata().recorded())
-        && formFields()
-            .map(Field::id)
-            .filter(id -> answers.containsKey(id) && sent.answers().containsKey(id))
-            .allMatch(id -> Objects.equals(answers.get(id), sent.answers().get(id)));
+        && (isLedElsewhere() ? agreesWith(sent) : changesTypeOf(sent));
   }
 
-  /** Adds the opening's answers, except those that it copied from this referral. */
+  private boolean isLedElsewhere() {
+    return framework.pathway(type).filter(ReviewType::isLedElsewhere).isPresent();
+  }
+
+  private boolean agreesWith(CaseReferral sent) {
+    return formFields()
+        .map(Field::id)
+        .filter(id -> answers.containsKey(id) && sent.answers().containsKey(id))
+        .allMatch(id -> Objects.equals(answers.get(id), sent.answers().get(id)));
+  }
+
+  /** Accepting a referral reports an opening at the time of its receipt. */
+  private boolean changesTypeOf(CaseReferral sent) {
+    EntryMetadata opening = entry.entry().metadata();
+    return !type.equals(sent.type())
+        && opening.basis() == EntryBasis.REPORT
+        && sent.entry().entry().event() instanceof FurtherReferralEvent.ReferralAdded added
+        && opening.happened().equals(added.received());
+  }
+
+  /**
+   * Adds the opening's answers, except those that it copied from this referral, and those that are
+   * not known because nobody was asked.
+   */
   CaseReferral acceptedAs(CaseReferral opening) {
     Map<String, Value> all = new HashMap<>(answers);
     for (Field field : opening.formFields().toList()) {
       Value value = opening.answers().get(field.id());
       boolean copied =
-          field.meaning() == Meaning.ACCOUNT
+          (opening.isLedElsewhere()
+                  ? field.meaning() == Meaning.ACCOUNT
+                  : ACCOUNTS.contains(field.meaning()))
               && value != null
               && (answers.containsValue(value) || facts().containsValue(value));
-      if (value != null && !copied) {
+      boolean unasked = value instanceof Value.NotKnown && !opening.isLedElsewhere();
+      if (value != null && !copied && !unasked) {
         all.putIfAbsent(field.id(), value);
       }
     }

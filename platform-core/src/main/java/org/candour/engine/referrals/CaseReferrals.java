@@ -78,7 +78,7 @@ public record CaseReferrals(Journal journal, List<Framework> versions) {
       }
     }
     all.sort(Comparator.comparing(CaseReferral::sequence));
-    // A referral accepted as led by another area is stored as an opening, and then as it was sent.
+    // A referral accepted as another type is stored as an opening, and then as it was sent.
     for (int at = all.size() - 1; at > 0; at--) {
       if (all.get(at - 1).accepts(all.get(at))) {
         CaseReferral sent = all.remove(at);

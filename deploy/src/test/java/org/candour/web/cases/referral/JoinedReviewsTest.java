@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.PublicReferralView;
+import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.cases.returns.CaseReturns;
 import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.common.command.AgencyCommand;
@@ -24,7 +25,9 @@ import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Strictness;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.common.Page;
@@ -60,6 +63,13 @@ class JoinedReviewsTest {
               returns: { duty: Return sent, who: each involved agency, rule: NS-G-01, asks: { known: { name: What is known?, takes: text, rule: NS-G-01 } } }
               decide: { decision: What next, who: manager, rule: NS-G-01, options: { none: No review, hold: Hold a review }, if they disagree: not set }
               open: { duty: Full review opened, task: Open the full review, who: manager, after: [{ decide: hold }], rule: NS-G-01, done by opening: full, decided as: go }
+          told:
+            name: Told review
+            concept: local review
+            rule: NS-G-01
+            referral: { rule: NS-G-01, asks: { story: { name: Tell us, takes: text, means: account of what happened, rule: NS-G-01 }, what-happened: { name: What happened next?, takes: text, means: something else } } }
+            steps:
+              write: { duty: Report written, who: manager, rule: NS-G-01 }
           full:
             name: Full review
             concept: learning review
@@ -98,6 +108,69 @@ class JoinedReviewsTest {
     assertThat(review.type().id()).isEqualTo("local");
     assertThat(review.opened().start()).isEqualTo(ReferralDesk.START);
     assertThat(view.history().toString()).contains(ACCOUNT);
+  }
+
+  @Test
+  void is_shown_as_it_was_sent_although_the_new_type_asks_for_no_account() {
+    var sent = desk.view("mo", referral).sent().orElseThrow().parts();
+
+    CaseView view = desk.caseOf(acceptAs("local"));
+
+    ReviewStatus review = view.assessment().reviews().get(0);
+    assertThat(ReferralSummary.of(review, view, ""))
+        .extracting(ReferralSummary::text)
+        .containsExactly(ACCOUNT);
+    CaseReferral held = view.referrals().all().get(0);
+    assertThat(SentReferral.of(held).parts())
+        .filteredOn(part -> part.topic() != SentReferral.Topic.REFERRER)
+        .isEqualTo(sent.subList(1, sent.size()));
+    assertThat(held.quotable(review.type()))
+        .extracting(answer -> answer.value().displayText())
+        .containsExactly(ACCOUNT);
+  }
+
+  @Test
+  void keeps_its_date_if_the_review_is_replaced_by_the_type_that_was_asked_for() {
+    TenantUser mo = desk.user("mo");
+    CaseView view = desk.caseOf(acceptAs("local"));
+    String agency = view.assessment().reviews().get(0).agency();
+
+    desk.onCase(
+        mo,
+        view.reference(),
+        new ReviewCommand.OpenReview(
+            "appraisal", agency, Map.of(), Map.of(), Optional.of(Set.of("review-1"))));
+
+    assertThat(desk.view(mo, view.reference()).assessment().reviews().get(1).opened().start())
+        .isEqualTo(ReferralDesk.START);
+  }
+
+  @Test
+  void has_a_note_of_the_change_of_type_only_if_there_was_one() {
+    assertThat(desk.caseOf(acceptAs("local")).history().toString())
+        .contains("It was accepted as “Local look”, which asks different questions.")
+        .doesNotContain("The policy changed");
+
+    referral = done(desk.send(desk.answers("A fall.").with("policy", "2"))).reference();
+    assertThat(desk.caseOf(acceptAs("appraisal")).history().toString())
+        .doesNotContain("It was accepted as");
+  }
+
+  @Test
+  void gives_its_account_to_the_question_with_that_meaning_and_not_to_one_with_its_id() {
+    CaseView view = desk.caseOf(acceptAs("told"));
+
+    assertThat(view.history())
+        .filteredOn(entry -> entry.event() instanceof ReviewOpened)
+        .singleElement()
+        .satisfies(
+            opening -> {
+              assertThat(opening.event().textOf("story")).isEqualTo(ACCOUNT);
+              assertThat(opening.event().answers()).doesNotContainKey("what-happened");
+            });
+    assertThat(SentReferral.of(view.referrals().all().get(0)).parts().toString())
+        .containsOnlyOnce(ACCOUNT)
+        .doesNotContain("Tell us");
   }
 
   @Test

@@ -82,10 +82,18 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
     ReferralCommand.Refer referral = fitted(framework, type, listed.agency());
     requireEffective(atReceipt, referral);
     String reference = cases.create(atReceipt, referral).key();
+    var transfer = new ReferralTransfer(listed.context(), item, sent);
+    if (other.isPresent()) {
+      transfer.keepBesideOpening(reference, listed.agency());
+      String note =
+          origin() + " It was accepted as “" + type.name() + "”, which asks different questions.";
+      RequestContext.OpenedCase opened = request.open(reference).orElseThrow();
+      new CaseCommandHandler(transfer.followUp()).append(opened, notes(note));
+      return opened.row().id();
+    }
     String note =
         isSameForm(framework, type) ? origin() : origin() + ReferralNote.AS_SENT + answers();
-    return new ReferralTransfer(listed.context(), item, sent)
-        .addWithFiles(request.open(reference).orElseThrow(), notes(note));
+    return transfer.addWithFiles(request.open(reference).orElseThrow(), notes(note));
   }
 
   /** Opens a review that another area leads, adds the referral to it and returns the case's id. */
@@ -111,6 +119,12 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
                 new ReferralCommand.Refer(
                     type.id(), listed.agency(), facts, answers, original.family()))
             .key();
+    return new ReferralTransfer(listed.context(), item, sent)
+        .keepBesideOpening(reference, listed.agency());
+  }
+
+  /** Keeps the referral whole in the case that it opened as another type, and returns its id. */
+  private String keepBesideOpening(String reference, String agency) {
     List<PublicReferralCommand.PersonChoice> people =
         sent.people().stream()
             .map(
@@ -121,15 +135,14 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
                         Optional.of(person.id()),
                         Optional.empty()))
             .toList();
-    RequestContext.OpenedCase opened = listed.context().request().open(reference).orElseThrow();
+    RequestContext.OpenedCase opened = context.request().open(reference).orElseThrow();
     var merger =
         new FamilyMerger(
             opened,
             sent,
             new PublicReferralCommand.AddReferral(
-                command.referral(), reference, people, List.of()));
-    return new ReferralTransfer(listed.context(), item, sent)
-        .keepAsSent(opened, listed.agency(), merger);
+                item.row().reference(), reference, people, List.of()));
+    return keepAsSent(opened, agency, merger);
   }
 
   /** Adds the referral to a case without starting a review, and returns the case's id. */
@@ -239,7 +252,10 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
   private ReferralCommand.Refer fitted(Framework framework, ReviewType type, String agency) {
     ReferralCommand.Refer original = sent.referral();
     Map<String, Value> facts = new HashMap<>(original.facts());
-    Map<String, Value> answers = new HashMap<>(original.answers());
+    Map<String, Value> answers =
+        type.id().equals(original.type())
+            ? new HashMap<>(original.answers())
+            : sent.answersToSameQuestions(type);
     if (!isSameForm(framework, type)) {
       List<PathwayQuestion> questions = type.referral().questions();
       retainValid(facts, framework.facts().values());

@@ -202,6 +202,18 @@ public record SentReferral(
     return answers;
   }
 
+  /** Returns who sent it, and its answer to each question of another type that asks the same. */
+  Map<String, Value> answersToSameQuestions(ReviewType type) {
+    Map<String, Value> answers = new HashMap<>(referral.answers());
+    ReferralTransfer.retainValid(answers, Referrer.FIELDS);
+    for (PathwayQuestion asked : type.referral().questions()) {
+      givenTo(own -> CaseReferral.asksTheSame(own, asked.field())).stream()
+          .findFirst()
+          .ifPresent(given -> answers.put(asked.field().id(), given.value()));
+    }
+    return answers;
+  }
+
   /** Returns the answers that have this meaning. */
   public List<FormattedAnswer> answersMeaning(Meaning meaning) {
     return answersTo(field -> field.meaning() == meaning);
@@ -218,16 +230,19 @@ public record SentReferral(
   }
 
   private List<FormattedAnswer> answersTo(Predicate<Field> wanted) {
+    return givenTo(wanted).stream()
+        .map(Given::formatted)
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private List<Given> givenTo(Predicate<Field> wanted) {
     Map<String, Value> given = new HashMap<>(referral.facts());
     given.putAll(referral.answers());
     return take(
-            Stream.concat(questions().stream(), framework.facts().values().stream())
-                .filter(wanted)
-                .toList(),
-            given)
-        .stream()
-        .map(Given::formatted)
-        .collect(Collectors.toCollection(ArrayList::new));
+        Stream.concat(questions().stream(), framework.facts().values().stream())
+            .filter(wanted)
+            .toList(),
+        given);
   }
 
   private List<Field> questions() {
