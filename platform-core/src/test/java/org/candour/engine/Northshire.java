@@ -8,6 +8,7 @@ import static org.candour.engine.TestDates.day;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.framework.OldestReader;
 import org.candour.domain.learning.LearningRules;
 import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EscalationLevelFixture;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Guards;
@@ -52,6 +54,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.pathway.StepGuard.After;
 import org.candour.domain.pathway.StepMailSettings;
+import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.quorum.EachOf;
 import org.candour.domain.quorum.QuorumNotSet;
 import org.candour.domain.quorum.QuorumParty;
@@ -177,6 +180,32 @@ public final class Northshire {
     return first(
         PathwayFixtures.changing(
             "what-next", plain -> RecordCopy.with((Step.Decision) plain, "questions", questions)));
+  }
+
+  /** The first version, in which a review needs the panel to find that every agency was asked. */
+  public static Framework withLocalCriterion() {
+    WeightedCriterion asked =
+        new WeightedCriterion(
+            rule("NS-I-09", "A review needs every agency.").at(Enforcement.WARN),
+            "Full picture",
+            WeightedCriterion.Strength.MUST_MEET,
+            yes("checked", "every agency was asked"));
+    DecisionOption review =
+        RecordCopy.with(DecisionFixtures.option("review"), "concepts", Set.of("learning-review"));
+    List<PathwayQuestion> questions =
+        Stream.of(PathwayFixtures.CHECKED, PathwayFixtures.REASONS).map(RuleFixtures::may).toList();
+    ReviewType type =
+        PathwayFixtures.changing(
+            "what-next",
+            plain ->
+                RecordCopy.with(
+                    RecordCopy.with((Step.Decision) plain, "questions", questions),
+                    "options",
+                    List.of(review)));
+    Framework framework = first(RecordCopy.with(type, "tests", List.of(asked)));
+    Map<String, Field> facts = new HashMap<>(framework.facts());
+    facts.put("checked", PathwayFixtures.CHECKED);
+    return RecordCopy.with(framework, "procedures.facts", facts);
   }
 
   /** The first version, in which the step "family" tells these recipients of the decision. */

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.candour.api.common.problem.ReasonResponse;
 import org.candour.api.common.problem.RuleResponse;
 import org.candour.api.common.view.DueResponse;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.StepStatus;
@@ -54,6 +55,7 @@ public record StepResponse(
 
   public static StepResponse of(StepStatus status) {
     Step step = status.step();
+    Owner owner = status.original().step().owner();
     return new StepResponse(
         step.id(),
         step.name(),
@@ -62,7 +64,7 @@ public record StepResponse(
         step.labels().guidance(),
         step.getClass(),
         RuleResponse.of(step.rule()),
-        new DueResponse.Owes(step.owner().code(), step.owner().name()),
+        new DueResponse.Owes(owner.code(), owner.name()),
         status.state(),
         status.overtaken(),
         status.doneOutside(),

@@ -236,7 +236,7 @@ record AssessmentFilter(
             decision.met(),
             decision.result().provenance());
     return StepStatus.withoutDetails(decision.step(), State.MET, List.of())
-        .with(result)
+        .with(result.withOrigin(decision.result().origin().map(AssessmentFilter::outcomeOnly)))
         .withSubstitution(
             decision.replacement().map(AssessmentFilter::outcomeOnly).stream().toList());
   }

@@ -17,6 +17,7 @@ import org.candour.domain.pathway.DeadlineAnchor.LastOf;
 import org.candour.domain.pathway.DeadlineAnchor.NextMeeting;
 import org.candour.domain.pathway.DeadlineAnchor.StepMet;
 import org.candour.domain.pathway.DeadlineAnchor.StepPlanned;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
@@ -104,6 +105,26 @@ record AnchorResolver(
                     .flatMap(value -> value.moment().stream())
                     .map(when -> new Anchored(when, known.sequence())))
         .reduce((earlier, later) -> later);
+  }
+
+  /** Names an event. The policy's words for a step are untrue if an earlier review settled it. */
+  String name(DeadlineAnchor anchor) {
+    String name = anchor.name();
+    for (DeadlineAnchor part : anchor.parts().toList()) {
+      if (part instanceof StepMet met) {
+        Optional<StepStatus> origin = steps.apply(met.step()).result().origin();
+        if (origin.isPresent()) {
+          name = name.replace(met.name(), earlierEvent(origin.get()));
+        }
+      }
+    }
+    return name;
+  }
+
+  private String earlierEvent(StepStatus origin) {
+    return (origin.step() instanceof Step.Endorsement ? "the response" : "the decision")
+        + origin.takenBy(facts).map(owner -> " by " + owner.displayText()).orElse("")
+        + " in the earlier review";
   }
 
   /** Returns whether the anchor depends on a partial date. */

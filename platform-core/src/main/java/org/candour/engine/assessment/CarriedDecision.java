@@ -11,7 +11,6 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.StepStatus.State;
 
 /**
@@ -20,9 +19,9 @@ import org.candour.engine.assessment.StepStatus.State;
  *
  * @param type the later review's type
  * @param status the status of the later review's decision
- * @param approved when the earlier decision had been made and endorsed
+ * @param approval the last of the earlier decision and its endorsements
  */
-public record CarriedDecision(ReviewType type, StepStatus status, EventTime approved) {
+public record CarriedDecision(ReviewType type, StepStatus status, StepStatus approval) {
   private static final Reason SETTLED =
       Reason.integrity("step", "This is not needed, because an earlier review made the decision.");
 
@@ -46,15 +45,15 @@ public record CarriedDecision(ReviewType type, StepStatus status, EventTime appr
             made ->
                 new CarriedDecision(
                     type,
-                    met(decision, option.id(), option.label(), made, made.since().orElseThrow()),
+                    met(decision, option.id(), option.label(), made, made),
                     approval(earlier, made)));
   }
 
-  private static EventTime approval(ReviewStatus earlier, StepStatus made) {
+  private static StepStatus approval(ReviewStatus earlier, StepStatus made) {
     return earlier.steps().stream()
         .filter(step -> isOrEndorses(step.step(), made.step()))
-        .flatMap(step -> step.since().stream())
-        .max(Comparator.comparing(EventTime::start))
+        .filter(step -> step.since().isPresent())
+        .max(Comparator.comparing(step -> step.since().orElseThrow().start()))
         .orElseThrow();
   }
 
@@ -64,15 +63,20 @@ public record CarriedDecision(ReviewType type, StepStatus status, EventTime appr
   }
 
   private static StepStatus met(
-      Step step, String outcome, String label, StepStatus made, EventTime when) {
+      Step step, String outcome, String label, StepStatus made, StepStatus by) {
+    StepStatus original = by.inForce().original();
+    StepStatus origin =
+        StepStatus.withoutDetails(original.step(), State.MET, List.of())
+            .withEscalation(original.escalation());
     return StepStatus.withoutDetails(step, State.MET, List.of())
         .with(
             new StepStatus.Result(
-                Optional.of(outcome),
-                Optional.of(label),
-                made.sequence(),
-                Optional.of(when),
-                made.result().provenance()));
+                    Optional.of(outcome),
+                    Optional.of(label),
+                    made.sequence(),
+                    by.since(),
+                    made.result().provenance())
+                .withOrigin(Optional.of(origin)));
   }
 
   /** Whether a step is not asked because an earlier review made the decision. */
@@ -129,13 +133,13 @@ public record CarriedDecision(ReviewType type, StepStatus status, EventTime appr
               .map(EndorsementOutcome::id)
               .findFirst()
               .orElse("");
-      return met(step, agrees, "", status, approved);
+      return met(step, agrees, "", status, approval);
     }
     String onwards =
         StepGraph.outcomeIds(step).stream()
             .filter(outcome -> StepGraph.follows(type, status.step(), step, outcome))
             .findFirst()
             .orElse("");
-    return met(step, onwards, "", status, status.met().orElseThrow());
+    return met(step, onwards, "", status, status);
   }
 }

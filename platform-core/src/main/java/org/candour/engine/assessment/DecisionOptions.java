@@ -10,6 +10,7 @@ import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -18,10 +19,13 @@ import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.pathway.WeightedCriterion.Strength;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.rule.Sentence;
 
 /** Lists a decision's options, each with the reason, if any, why the case's facts rule it out. */
 public record DecisionOptions(Facts facts, Optional<ReviewType> type) {
   private static final String NO_FURTHER_ACTION = "no-further-action";
+  private static final String AGAINST = "” goes against the policy in this case";
 
   /** Considers only each option's own condition. */
   public DecisionOptions(Facts facts) {
@@ -52,8 +56,67 @@ public record DecisionOptions(Facts facts, Optional<ReviewType> type) {
                         option.label(),
                         List.of(),
                         flagNote(decision, option).or(() -> note))
-                    : choice(decision, option))
+                    : withCaution(decision, option))
         .toList();
+  }
+
+  /** Warns of the local criteria that the decision's own answers could set against an option. */
+  private Offer.Choice withCaution(Step.Decision decision, DecisionOption option) {
+    Offer.Choice choice = choice(decision, option);
+    List<String> conditions =
+        type.stream()
+            .flatMap(review -> review.tests().stream())
+            .filter(test -> !test.rule().national() && asks(decision, option, test))
+            .filter(test -> canOppose(decision, option, test) || isRuledOutBy(option, test))
+            .map(DecisionOptions::finding)
+            .toList();
+    if (conditions.isEmpty() || choice.note().isPresent() || !choice.refused().isEmpty()) {
+      return choice;
+    }
+    String note =
+        "If your answers show that %s, this goes against the policy and the decision will be flagged."
+            .formatted(Sentence.or(conditions));
+    return new Offer.Choice(option.id(), option.label(), List.of(), Optional.of(note));
+  }
+
+  private boolean asks(Step.Decision decision, DecisionOption option, WeightedCriterion test) {
+    return decision.questions().stream()
+        .filter(question -> question.applies(option.id(), facts))
+        .anyMatch(question -> test.criterion().factIds().anyMatch(question.field().id()::equals));
+  }
+
+  /** Whether the option's own condition cites a mandatory criterion, as the builder writes it. */
+  private static boolean isRuledOutBy(DecisionOption option, WeightedCriterion test) {
+    return test.strength() == Strength.MANDATORY
+        && option.onlyWhen().isPresent()
+        && option.rule().map(Rule::id).equals(Optional.of(test.rule().id()));
+  }
+
+  private static String finding(WeightedCriterion test) {
+    return "“"
+        + test.name()
+        + (test.strength() == Strength.MUST_MEET ? "” is not met" : "” is met");
+  }
+
+  /** Returns the text of a warning's flag. Flags are permanent, so it quotes no case details. */
+  public String flag(Step.Decision decision, DecisionOption option) {
+    return "“"
+        + option.label()
+        + AGAINST
+        + opposing(decision, option)
+            .or(
+                () ->
+                    answered(Strength.MANDATORY, Answer.YES)
+                        .filter(test -> isRuledOutBy(option, test))
+                        .findFirst())
+            .map(test -> ", under the criterion “" + test.name() + "”")
+            .orElse("")
+        + ".";
+  }
+
+  /** Whether a flag is one that {@link #flag} wrote. */
+  public static boolean isAgainstPolicy(EntryFlag flag) {
+    return flag.kind() == EntryFlag.Kind.NOTE && flag.says().contains(AGAINST);
   }
 
   private boolean dependsOnAnswers(Step.Decision decision, DecisionOption option) {
@@ -102,31 +165,35 @@ public record DecisionOptions(Facts facts, Optional<ReviewType> type) {
                             Reason.of(
                                 test.rule().at(Enforcement.WARN),
                                 "option",
-                                "“%s” goes against the policy in this case, because “%s” is %s."
-                                    .formatted(
-                                        option.label(),
-                                        test.name(),
-                                        test.strength() == Strength.MUST_MEET
-                                            ? "not met"
-                                            : "met"))));
+                                "“"
+                                    + option.label()
+                                    + AGAINST
+                                    + ", because "
+                                    + finding(test)
+                                    + ".")));
   }
 
   /** National criteria say when a review is required. They never count against holding one. */
   private Optional<WeightedCriterion> opposing(Step.Decision decision, DecisionOption option) {
     List<WeightedCriterion> mandatory = answered(Strength.MANDATORY, Answer.YES).toList();
-    if (!mandatory.isEmpty() || !option.holdsReview()) {
-      return mandatory.stream()
-          .filter(
-              test ->
-                  option.concepts().contains(NO_FURTHER_ACTION)
-                      || (!test.rule().national() && declinesReview(decision, option)))
-          .findFirst();
+    Stream<WeightedCriterion> found =
+        mandatory.isEmpty()
+            ? Stream.concat(
+                answered(Strength.MUST_MEET, Answer.NO), answered(Strength.EXCLUDES, Answer.YES))
+            : mandatory.stream();
+    return found.filter(test -> canOppose(decision, option, test)).findFirst();
+  }
+
+  private boolean canOppose(Step.Decision decision, DecisionOption option, WeightedCriterion test) {
+    boolean local = !test.rule().national();
+    if (test.strength() == Strength.MANDATORY) {
+      return option.concepts().contains(NO_FURTHER_ACTION)
+          || (local && declinesReview(decision, option));
     }
-    return Stream.concat(
-            answered(Strength.MUST_MEET, Answer.NO), answered(Strength.EXCLUDES, Answer.YES))
-        .filter(
-            test -> !test.rule().national() && test.rule().level().compareTo(Enforcement.WARN) <= 0)
-        .findFirst();
+    return (test.strength() == Strength.MUST_MEET || test.strength() == Strength.EXCLUDES)
+        && option.holdsReview()
+        && local
+        && test.rule().level().compareTo(Enforcement.WARN) <= 0;
   }
 
   /** Whether it settles the question of a review, and neither holds one nor starts another. */

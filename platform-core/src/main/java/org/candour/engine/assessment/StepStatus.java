@@ -77,6 +77,7 @@ public record StepStatus(
    * @param sequence the sequence number of the entry that met it
    * @param fellShort whether a step for each person is finished without having taken place with
    *     them all
+   * @param origin the earlier review's step that met it, without its outcome
    */
   public record Result(
       Optional<String> outcome,
@@ -84,7 +85,8 @@ public record StepStatus(
       Optional<Long> sequence,
       Optional<EventTime> met,
       Provenance provenance,
-      boolean fellShort) {
+      boolean fellShort,
+      Optional<StepStatus> origin) {
     static final Result NONE = timeOnly(Optional.empty());
 
     public Result(
@@ -93,7 +95,7 @@ public record StepStatus(
         Optional<Long> sequence,
         Optional<EventTime> met,
         Provenance provenance) {
-      this(outcome, outcomeLabel, sequence, met, provenance, false);
+      this(outcome, outcomeLabel, sequence, met, provenance, false, Optional.empty());
     }
 
     /** Creates a result that shows neither the outcome nor its entry. */
@@ -107,7 +109,11 @@ public record StepStatus(
     }
 
     public Result with(Provenance other) {
-      return new Result(outcome, outcomeLabel, sequence, met, other, fellShort);
+      return new Result(outcome, outcomeLabel, sequence, met, other, fellShort, origin);
+    }
+
+    public Result withOrigin(Optional<StepStatus> other) {
+      return new Result(outcome, outcomeLabel, sequence, met, provenance, fellShort, other);
     }
   }
 
@@ -202,7 +208,14 @@ public record StepStatus(
   /** Returns a copy of a met step that did not take place with everyone, and a label to say so. */
   StepStatus fallingShort(String label) {
     return with(
-        new Result(outcome(), Optional.of(label), sequence(), met(), result.provenance(), true));
+        new Result(
+            outcome(),
+            Optional.of(label),
+            sequence(),
+            met(),
+            result.provenance(),
+            true,
+            result.origin()));
   }
 
   public Optional<Long> sequence() {
@@ -344,6 +357,11 @@ public record StepStatus(
     return replacement().orElse(this);
   }
 
+  /** Returns the step that says who did it: an earlier review's, if it was carried from there. */
+  public StepStatus original() {
+    return result.origin().orElse(this);
+  }
+
   /** Returns each outcome that the reader may know under the step that chose it, oldest first. */
   public Stream<StepStatus> attributed() {
     return replacement().isEmpty() ? Stream.of(this) : history().substitution().stream();
@@ -431,7 +449,8 @@ public record StepStatus(
             sequence(),
             Optional.of(when),
             result.provenance(),
-            fellShort()));
+            fellShort(),
+            result.origin()));
   }
 
   StepStatus plannedFor(Optional<EventTime> day) {

@@ -114,12 +114,15 @@ record TimeLimitCalculator(
                     near.eachYear()
                         ? new BlackoutDays.Yearly(near.gap(), at.when(), calendar)
                         : BlackoutDays.around(near.gap(), at.when(), calendar),
-                    ". Counted from: " + near.anchor().name() + ".",
+                    ". Counted from: " + anchors.name(near.anchor()) + ".",
                     at.sequence()))
         .orElseGet(
             () ->
                 notStarted(
-                    "Not within " + near.gap().displayText() + " of: " + near.anchor().name(),
+                    "Not within "
+                        + near.gap().displayText()
+                        + " of: "
+                        + anchors.name(near.anchor()),
                     near.anchor()));
   }
 
@@ -134,7 +137,8 @@ record TimeLimitCalculator(
    * dates.
    */
   private CalculatedLimit recurring(TimeLimitShape.Again again) {
-    String message = "Due " + again.recurrence().displayText() + ", from: " + again.anchor().name();
+    String message =
+        "Due " + again.recurrence().displayText() + ", from: " + anchors.name(again.anchor());
     return anchors
         .apply(again.anchor())
         .map(
@@ -175,12 +179,13 @@ record TimeLimitCalculator(
             })
         .orElseGet(
             () ->
-                notStarted("Due " + within.limit().since(within.anchor().name()), within.anchor()));
+                notStarted(
+                    "Due " + within.limit().since(anchors.name(within.anchor())), within.anchor()));
   }
 
   private CalculatedLimit between(TimeLimitShape.Between between) {
     Optional<Anchored> known = insteadOf(between.anchor());
-    String from = known.isPresent() ? DeathAnchor.NAME : between.anchor().name();
+    String from = known.isPresent() ? DeathAnchor.NAME : anchors.name(between.anchor());
     return known
         .or(() -> anchors.apply(between.anchor()))
         .map(
@@ -196,7 +201,10 @@ record TimeLimitCalculator(
         .orElseGet(
             () ->
                 notStarted(
-                    "Due " + between.window().displayText() + " after " + between.anchor().name(),
+                    "Due "
+                        + between.window().displayText()
+                        + " after "
+                        + anchors.name(between.anchor()),
                     between.anchor()));
   }
 
@@ -216,7 +224,7 @@ record TimeLimitCalculator(
                     "Not before "
                         + notBefore.gap().gap().displayText()
                         + " after "
-                        + notBefore.anchor().name(),
+                        + anchors.name(notBefore.anchor()),
                     notBefore.anchor()));
   }
 
@@ -274,10 +282,10 @@ record TimeLimitCalculator(
     return new CalculatedLimit(Optional.empty(), Optional.empty(), message, 0);
   }
 
-  private static String displayText(DeadlineCalculation calculation, DeadlineAnchor anchor) {
+  private String displayText(DeadlineCalculation calculation, DeadlineAnchor anchor) {
     if (anchor instanceof DeadlineAnchor.AnsweredDate) {
       return calculation.date() + ". This is " + anchor.name() + ".";
     }
-    return calculation.displayText() + ". Counted from: " + anchor.name() + ".";
+    return calculation.displayText() + ". Counted from: " + anchors.name(anchor) + ".";
   }
 }

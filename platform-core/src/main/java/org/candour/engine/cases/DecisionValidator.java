@@ -258,8 +258,6 @@ final class DecisionValidator {
                       + ".")
               .withRule(step.rule()));
     } else {
-      // Flags are permanent, so this one leaves out the case details that the reason quotes.
-      String flag = "“" + choice.get().label() + "” goes against the policy in this case.";
       Assessment assessment = context.assessment();
       DecisionOptions options =
           new DecisionOptions(assessment.facts(), assessment.review(review).orElseThrow().type());
@@ -270,7 +268,8 @@ final class DecisionValidator {
               () ->
                   options
                       .warning(step, choice.get())
-                      .ifPresent(reason -> result.addViolation(reason, flag)));
+                      .ifPresent(
+                          reason -> result.addViolation(reason, options.flag(step, choice.get()))));
     }
   }
 

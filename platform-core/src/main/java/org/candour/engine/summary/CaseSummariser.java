@@ -162,7 +162,8 @@ public final class CaseSummariser {
             .max(Comparator.naturalOrder())
             .filter(day -> published(review).isPresent()),
         passedOn,
-        ClockSpan.of(review));
+        ClockSpan.of(review),
+        Optional.of(review.opened().day()).filter(handovers.began(review)::isAfter));
   }
 
   /** An outside body that upholds the decision and ends the review has accepted it as complete. */

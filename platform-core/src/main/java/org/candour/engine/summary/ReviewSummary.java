@@ -19,6 +19,7 @@ import org.candour.engine.scrutiny.ReviewFigures;
  * @param subject the id of its case, or of the past review
  * @param review its id within the case; empty if it is imported
  * @param concept its type in the vocabulary that all partnerships share
+ * @param received when the figures begin to count it; lists show {@link #referred}
  * @param limit its first time limit; empty if the policy sets none
  * @param signedOff when its report was last signed off, once every sign-off has been given
  * @param ended empty while it is under way
@@ -102,6 +103,7 @@ public record ReviewSummary(
    * @param handedOver when a later review in its case began to carry out its decision
    * @param withdrawn when its published report was taken down, unless it is public again
    * @param passedOn when another area agreed to lead its case, which ends it
+   * @param referred the date of the referral that it continues, if that is before it began
    */
   public record Route(
       boolean addedUnderWay,
@@ -111,7 +113,8 @@ public record ReviewSummary(
       Optional<LocalDate> handedOver,
       Optional<LocalDate> withdrawn,
       Optional<LocalDate> passedOn,
-      List<ClockSpan> clocks) {
+      List<ClockSpan> clocks,
+      Optional<LocalDate> referred) {
     public static final Route ORDINARY =
         new Route(
             false,
@@ -121,7 +124,8 @@ public record ReviewSummary(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            List.of());
+            List.of(),
+            Optional.empty());
 
     Route asAt(LocalDate day) {
       return new Route(
@@ -132,7 +136,8 @@ public record ReviewSummary(
           handedOver.filter(when -> !when.isAfter(day)),
           withdrawn.filter(when -> !when.isAfter(day)),
           passedOn.filter(when -> !when.isAfter(day)),
-          clocks.stream().map(clock -> clock.asAt(day)).toList());
+          clocks.stream().map(clock -> clock.asAt(day)).toList(),
+          referred);
     }
   }
 
@@ -214,6 +219,11 @@ public record ReviewSummary(
    * @param since the day of its case's latest entry
    */
   public record Position(String phase, String stage, LocalDate since) {}
+
+  /** Returns the date of its referral, which a review that continues another shares with it. */
+  public LocalDate referred() {
+    return route.referred().orElse(received);
+  }
 
   public boolean imported() {
     return kind == Kind.IMPORTED || kind == Kind.IMPORTED_PLAN;

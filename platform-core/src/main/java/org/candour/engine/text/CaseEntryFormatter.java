@@ -38,6 +38,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.RecordedVotes;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.DecisionOptions;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.contacts.ContactFields;
@@ -174,6 +175,14 @@ public record CaseEntryFormatter(
     RecordedVotes votes = votes(entry);
     return entry.verdict().marks().stream()
         .map(flag -> new EntryFlag(flag.kind(), flag.rule(), votes.restate(flag.says())))
+        .toList();
+  }
+
+  /** Returns the flags which say that a decision's outcome goes against the policy. */
+  public List<String> againstPolicy(JournalEntry entry) {
+    return flags(entry).stream()
+        .filter(DecisionOptions::isAgainstPolicy)
+        .map(EntryFlag::says)
         .toList();
   }
 

@@ -172,6 +172,17 @@ class DecidedAsTest {
   }
 
   @Test
+  void explains_its_limits_by_those_who_decided_and_endorsed() {
+    CaseDriver c = handedOver();
+
+    assertThat(step(c, "write").due().get(0).message())
+        .contains("the decision by", "Manager in the earlier review");
+    assertThat(step(c, "tell").due().get(0).message())
+        .contains("the response by", "Chair in the earlier review");
+    assertThat(step(c, "close").due().get(0).message()).doesNotContain("earlier review");
+  }
+
+  @Test
   void shows_no_stage_as_not_needed_that_the_other_review_holds() {
     CaseDriver c = handedOver();
 

@@ -262,7 +262,7 @@ class OutcomesTest {
     assertThat(c.journal().get(c.journal().size() - 1).verdict().marks())
         .singleElement()
         .asString()
-        .contains("goes against the policy");
+        .contains("goes against the policy", "the criterion “A death”");
   }
 
   @ParameterizedTest
@@ -285,6 +285,11 @@ class OutcomesTest {
                     .replace("name: Appraisal\n", "name: Appraisal\n" + test)
                     .replace("decision: What next", asks));
     c.does(new ReviewEvent.FactsRecorded(Map.of("died", new Value.YesNo(!flagged))));
+    assertThat(c.review().offers())
+        .flatMap(Offer::options)
+        .filteredOn(choice -> choice.note().orElse("").contains("“A death” is met"))
+        .extracting(Offer.Choice::id)
+        .containsExactly("none", "theme");
 
     c.does(
         c.decides(

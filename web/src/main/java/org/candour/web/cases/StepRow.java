@@ -109,7 +109,11 @@ public record StepRow(
             .toList();
     return Sentence.capitalise(
         parties.isEmpty()
-            ? status.takenBy(view.assessment().facts()).orElse(status.step().owner()).name()
+            ? status
+                .original()
+                .takenBy(view.assessment().facts())
+                .orElse(status.step().owner())
+                .name()
             : Sentence.and(parties));
   }
 

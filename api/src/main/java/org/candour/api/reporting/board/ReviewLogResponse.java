@@ -41,7 +41,7 @@ public record ReviewLogResponse(String year, String coverage, List<EntryResponse
         review.type(),
         review.imported(),
         review.route().addedUnderWay(),
-        review.received(),
+        review.referred(),
         review.decided(),
         entry.outcome(),
         entry.endorsement(),

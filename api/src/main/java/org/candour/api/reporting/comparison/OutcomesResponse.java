@@ -139,7 +139,7 @@ public record OutcomesResponse(
       return new Review(
           review.reference(),
           review.imported(),
-          review.received(),
+          review.referred(),
           review.decision().map(ReviewSummary.Decision::label),
           review.limit().flatMap(FirstLimit::met).map(FirstLimit.Met::used),
           review.limit().flatMap(FirstLimit::onTime));

@@ -21,15 +21,19 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reporting.board.ReviewLog;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.validation.Strictness;
 import org.candour.web.cases.ReferralSummary;
+import org.candour.web.cases.overview.CaseOverviewBuilder;
+import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -50,6 +54,8 @@ class JoinedReviewsTest {
   @BeforeEach
   void isReceivedAndWaits() {
     desk.changePolicy(
+        "\nfacts:",
+        "\nfacts:\n  serious: { name: It was serious, takes: yes or no }",
         "\nreviews:",
         """
 
@@ -58,10 +64,11 @@ class JoinedReviewsTest {
             name: Local look
             concept: local review
             rule: NS-G-01
+            tests: { harm: { name: Serious harm, rule: NS-G-01, strength: must meet, fact: serious } }
             referral: { rule: NS-G-01, asks: { where: { name: Where?, takes: short text, rule: NS-G-01 } } }
             steps:
               returns: { duty: Return sent, who: each involved agency, rule: NS-G-01, asks: { known: { name: What is known?, takes: text, rule: NS-G-01 } } }
-              decide: { decision: What next, who: manager, rule: NS-G-01, options: { none: No review, hold: Hold a review }, if they disagree: not set }
+              decide: { decision: What next, who: manager, rule: NS-G-01, asks: { serious: { rule: NS-G-01 } }, options: { none: No review, hold: { name: Hold a review, counts as: learning-review } }, if they disagree: not set }
               open: { duty: Full review opened, task: Open the full review, who: manager, after: [{ decide: hold }], rule: NS-G-01, done by opening: full, decided as: go }
           told:
             name: Told review
@@ -76,7 +83,7 @@ class JoinedReviewsTest {
             rule: NS-G-01
             referral: { rule: NS-G-01, asks: { need: { name: Why is it needed?, takes: text, rule: NS-G-01 } } }
             steps:
-              scope: { decision: Scope, who: manager, rule: NS-G-01, options: { go: Go ahead, stop: Stop }, if they disagree: not set }
+              scope: { decision: Scope, who: director, rule: NS-G-01, options: { go: Go ahead, stop: Stop }, if they disagree: not set }
               hold: { duty: Held, who: director, after: [{ scope: go }], rule: NS-G-01 }
         """);
     referral = done(desk.send(desk.answers(ACCOUNT).with("policy", "2"))).reference();
@@ -108,6 +115,46 @@ class JoinedReviewsTest {
     assertThat(review.type().id()).isEqualTo("local");
     assertThat(review.opened().start()).isEqualTo(ReferralDesk.START);
     assertThat(view.history().toString()).contains(ACCOUNT);
+  }
+
+  private static Map<String, Value> serious(boolean answer) {
+    return Map.of("serious", new Value.YesNo(answer));
+  }
+
+  private static String outcome(CaseView view, String review) {
+    ReturnsPageBuilder returns = new ReturnsPageBuilder(view, Map.of(), Map.of(), true);
+    return new CaseOverviewBuilder(view)
+        .page(true, review, returns, Optional.empty())
+        .outcome()
+        .toString();
+  }
+
+  @Test
+  void keeps_its_decider_and_its_date_in_the_next_review() {
+    TenantUser mo = desk.user("mo");
+    String reference = desk.caseOf(acceptAs("local")).reference();
+    desk.onCase(
+        mo, reference, new DecisionCommand.Decide("review-1", "decide", "hold", serious(true)));
+    desk.onCase(mo, reference, new ReviewCommand.OpenReview("full", "", Map.of(), Map.of()));
+
+    assertThat(outcome(desk.view(mo, reference), "review-2"))
+        .contains("Manager.")
+        .doesNotContain("Director", "against the policy");
+    assertThat(desk.casework.boardOverview().log(mo, Optional.empty()).orElseThrow().entries())
+        .extracting(entry -> entry.cells().get(ReviewLog.COLUMNS.indexOf("Received")))
+        .hasSize(2)
+        .containsOnly(LondonTime.dayOf(ReferralDesk.START));
+  }
+
+  @Test
+  void shows_a_decision_against_a_criterion_on_the_overview() {
+    TenantUser mo = desk.user("mo");
+    String reference = desk.caseOf(acceptAs("local")).reference();
+    desk.onCase(
+        mo, reference, new DecisionCommand.Decide("review-1", "decide", "hold", serious(false)));
+
+    assertThat(outcome(desk.view(mo, reference), "review-1"))
+        .contains("against the policy", "“Serious harm”");
   }
 
   @Test
@@ -186,7 +233,8 @@ class JoinedReviewsTest {
         reference,
         new ProgressCommand.DoStep(
             "review-1", "returns", Optional.of("council"), Optional.empty(), known));
-    desk.onCase(mo, reference, new DecisionCommand.Decide("review-1", "decide", "hold", Map.of()));
+    desk.onCase(
+        mo, reference, new DecisionCommand.Decide("review-1", "decide", "hold", serious(true)));
     view = desk.view(mo, reference);
     assertThat(
             RenderedPages.html(DecidedOpeningPage.of(view, "full").orElseThrow().flow(view).show()))

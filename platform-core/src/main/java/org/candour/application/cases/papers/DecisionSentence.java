@@ -45,7 +45,7 @@ public final class DecisionSentence {
       String body = FrameworkNames.body(view.framework(), meeting.get().body());
       return Optional.of("the " + body.replaceFirst("^[Tt]he ", ""));
     }
-    Owner owner = step.takenBy(view.assessment().facts()).orElse(step.step().owner());
+    Owner owner = step.original().takenBy(view.assessment().facts()).orElse(step.step().owner());
     EntryMetadata metadata = entry.entry().metadata();
     boolean joint =
         entry.event() instanceof DecisionEvent.DecisionMade made && !made.agreedBy().isEmpty();

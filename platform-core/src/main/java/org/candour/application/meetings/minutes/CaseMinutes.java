@@ -135,6 +135,7 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
     if (!details.isEmpty()) {
       passages.add(new Passage.Words(String.join(" ", details)));
     }
+    formatter.againstPolicy(entry).forEach(flag -> passages.add(new Passage.Words(flag)));
     if (!known.hasEffect()) {
       // The quorum has a row of its own.
       Stream<String> breaches =

@@ -34,7 +34,7 @@ record NoticeMessage(ReviewStatus review, Step step) {
                     decision()
                         .map(
                             made ->
-                                Sentence.capitalise(made.step().owner().displayText())
+                                Sentence.capitalise(made.original().step().owner().displayText())
                                     + " has reached a decision"))
             .orElse(step.doneName()));
   }

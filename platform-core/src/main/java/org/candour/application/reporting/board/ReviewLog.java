@@ -101,7 +101,7 @@ public record ReviewLog(
       return List.of(
           review.reference(),
           review.name() + review.originNote(),
-          review.received(),
+          review.referred(),
           day(review.decided()),
           outcome(),
           endorsement,

@@ -193,7 +193,7 @@ final class WaitingItems {
     Milestones recent = new Milestones(summaries.day().minusDays(RECENT_DAYS), new ArrayList<>());
     for (ReviewSummary review : summaries.reviews()) {
       if (summaries.canOpen(review)) {
-        recent.add(review, Optional.of(review.received()), "Referred: " + review.typeName());
+        recent.add(review, Optional.of(review.referred()), "Referred: " + review.typeName());
         recent.add(
             review,
             review.decided(),

@@ -72,7 +72,7 @@ public record ComparisonService(QueryRunner queries) {
       RequestContext request, InclusiveDateRange received, String concept) {
     return read(request, received.from(), ALL_TIME)
         .ofType(concept)
-        .only(review -> received.covers(review.received()))
+        .only(review -> received.covers(review.referred()))
         .timeliness();
   }
 
@@ -141,7 +141,7 @@ public record ComparisonService(QueryRunner queries) {
     return read(callers, received.from(), ALL_TIME)
         .map(
             each ->
-                each.only(review -> review.countsAsReview() && received.covers(review.received())));
+                each.only(review -> review.countsAsReview() && received.covers(review.referred())));
   }
 
   /** Like {@link #referrals}, without imported history, wherever the person is a scrutineer. */

@@ -73,7 +73,7 @@ record ComparisonWorkbook(Comparison comparison, Measure listed)
             review.name(),
             listed.label(),
             figures.referenceOf(review),
-            review.received(),
+            review.referred(),
             row.day());
       }
     }

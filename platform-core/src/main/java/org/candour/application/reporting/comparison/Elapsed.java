@@ -17,7 +17,7 @@ public record Elapsed(List<Long> days) {
   public static Elapsed of(List<CountedRow> rows) {
     return new Elapsed(
         rows.stream()
-            .map(row -> Math.max(0, ChronoUnit.DAYS.between(row.review().received(), row.day())))
+            .map(row -> Math.max(0, ChronoUnit.DAYS.between(row.review().referred(), row.day())))
             .toList());
   }
 

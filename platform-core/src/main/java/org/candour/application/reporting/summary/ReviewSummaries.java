@@ -41,7 +41,7 @@ public final class ReviewSummaries {
         rows.stream()
             .flatMap(row -> row.asAt(day).stream())
             .sorted(
-                Comparator.comparing(ReviewSummary::received)
+                Comparator.comparing(ReviewSummary::referred)
                     .thenComparing(ReviewSummary::reference)
                     .thenComparing(ReviewSummary::review))
             .toList();

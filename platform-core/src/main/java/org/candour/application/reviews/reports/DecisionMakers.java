@@ -173,7 +173,7 @@ record DecisionMakers(ReviewRecord record, ReportLayout layout) {
   }
 
   private Owner owner(StepStatus step) {
-    return step.takenBy(record.view().assessment().facts()).orElse(step.step().owner());
+    return step.original().takenBy(record.view().assessment().facts()).orElse(step.step().owner());
   }
 
   private List<List<String>> members(Sitting meeting, List<PersonId> dissenters) {

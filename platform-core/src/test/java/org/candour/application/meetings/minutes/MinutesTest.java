@@ -203,6 +203,27 @@ class MinutesTest {
   }
 
   @Test
+  void name_the_criterion_that_a_decision_goes_against(TestStore db) {
+    assertThat(minutesOfFinding(db, false)).contains("“Full picture”");
+  }
+
+  @Test
+  void flag_nothing_if_the_criterion_is_met(TestStore db) {
+    assertThat(minutesOfFinding(db, true)).doesNotContain("against the policy");
+  }
+
+  private static String minutesOfFinding(TestStore db, boolean met) {
+    DecidedCase decided =
+        DecidedCase.on(
+            db,
+            Northshire.withLocalCriterion(),
+            CommandOptions.now(),
+            Ballot.AYE,
+            Map.of("checked", new Value.YesNo(met)));
+    return words(new Fixture(decided, decided.at()).seenBy("manager"));
+  }
+
+  @Test
   void keep_the_reason_for_a_departure_apart_from_those_for_the_decision(TestStore db) {
     CommandOptions departing =
         new CommandOptions(

@@ -136,7 +136,8 @@ class FiguresTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            List.of());
+            List.of(),
+            Optional.empty());
     assertThat(review.in(SECOND_YEAR)).containsOnly(CLOSED, REVIEWS_CONCLUDED);
   }
 
@@ -152,14 +153,23 @@ class FiguresTest {
             Optional.empty(),
             Optional.empty(),
             review.ended,
-            List.of());
+            List.of(),
+            Optional.empty());
     assertThat(review.in(FIRST_YEAR)).containsOnly(REFERRALS, DECISIONS, OPEN, REVIEWS_UNDER_WAY);
     assertThat(review.in(SECOND_YEAR)).containsOnly(CLOSED, Measure.PASSED_ON);
   }
 
   private static ReviewSummary.Route chained(boolean followsOn, Optional<LocalDate> handedOver) {
     return new ReviewSummary.Route(
-        false, true, followsOn, false, handedOver, Optional.empty(), Optional.empty(), List.of());
+        false,
+        true,
+        followsOn,
+        false,
+        handedOver,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty());
   }
 
   @Test

@@ -95,7 +95,7 @@ public record ScrutinyReviewsPage(
                 : WorkspaceUrls.base(caller) + "/" + review.path()),
         review.name()
             + ", received "
-            + LondonTime.format(review.received())
+            + LondonTime.format(review.referred())
             + row.action()
                 .flatMap(ActionSummary::due)
                 .map(due -> ". Action due " + LondonTime.format(due))

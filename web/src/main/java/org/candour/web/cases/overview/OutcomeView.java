@@ -33,10 +33,14 @@ public record OutcomeView(String decision, String outcome, List<String> details,
         "Decided on "
             + LondonTime.format(outcome.chosenOn())
             + decision
+                .original()
                 .takenBy(view.assessment().facts())
                 .map(by -> " by " + by.displayText())
                 .orElse("")
             + ".");
+    view.history().stream()
+        .filter(entry -> decision.sequence().equals(Optional.of(entry.sequence())))
+        .forEach(entry -> details.addAll(view.formatter().againstPolicy(entry)));
     if (decision.doneOutside()) {
       details.add(Provenance.LABEL + ".");
     }

@@ -142,6 +142,7 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
         "Made on "
             + LondonTime.format(decision.met().orElseThrow().day())
             + decision
+                .original()
                 .takenBy(view.assessment().facts())
                 .map(by -> " by " + by.displayText())
                 .orElse("")
