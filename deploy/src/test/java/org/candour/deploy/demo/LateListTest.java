@@ -91,7 +91,8 @@ class LateListTest {
         .allMatch(task -> task.owner().contains("Review Group"));
     assertThat(list(MEMBER).items())
         .map(LateItem::tasks)
-        .isEqualTo(list.items().stream().map(LateItem::tasks).toList());
+        .isEqualTo(
+            list.items().stream().map(LateItem::withoutTypedText).map(LateItem::tasks).toList());
     assertThat(fixture.casework.late().list(user("mk-together", "nina-calloway"))).isEmpty();
   }
 

@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.time.DueDates;
@@ -53,11 +52,11 @@ record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing 
   }
 
   @Override
-  public List<LateTask> tasks(RequestContext request) {
+  public List<LateTask> tasks(LateSources sources) {
     return List.of(
         new LateTask(
-            review.imported() ? "past reviews" : review.typeName() + " " + review.reference(),
-            ActionOwnership.name(action, request.framework().register()),
+            origin(sources.canOpen(review)),
+            ActionOwnership.name(action, sources.request().framework().register()),
             action.dates().map(DueDates::first),
             action.dates(),
             false,
@@ -67,6 +66,18 @@ record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing 
                     ? ", owner asks to close it"
                     : ""),
             false));
+  }
+
+  /** Says where it comes from. A review's own name is only for a reader who can open its case. */
+  String origin(boolean open) {
+    return review.imported()
+        ? "past reviews"
+        : (open ? review.name() : review.typeName()) + " " + review.reference();
+  }
+
+  @Override
+  public String typeName() {
+    return review.imported() || review.kind() == ReviewSummary.Kind.MATTER ? "" : review.typeName();
   }
 
   @Override

@@ -20,6 +20,7 @@ import org.candour.domain.time.DueDates;
  * @param delay the kind of its delay; may be empty
  * @param reason the latest reason; may be empty
  * @param path its page below the partnership's
+ * @param typeName what its live review is called by those who cannot open it; may be empty
  */
 public record LateItem(
     Kind kind,
@@ -31,7 +32,8 @@ public record LateItem(
     List<LateTask> tasks,
     String delay,
     String reason,
-    Optional<String> path) {
+    Optional<String> path,
+    String typeName) {
 
   /** By kind, and then oldest first, beginning with what is overdue. */
   public static final Comparator<LateItem> ORDER =
@@ -61,17 +63,20 @@ public record LateItem(
 
   /** Returns the work of a case as someone who cannot open that case sees it. */
   public LateItem withoutTypedText() {
+    boolean ofReview = !typeName.isEmpty();
+    boolean action = kind == Kind.ACTION;
     return new LateItem(
         kind,
         id,
-        kind == Kind.ACTION ? "" : title,
+        action ? "" : (ofReview ? typeName : title),
         reference,
         reference,
         standing,
-        tasks,
+        action && ofReview ? List.of(lead().named(typeName + " " + reference)) : tasks,
         delay,
         "",
-        Optional.empty());
+        Optional.empty(),
+        typeName);
   }
 
   public Optional<DueDates> dates() {

@@ -102,10 +102,13 @@ public record LateListQuery(RequestContext request) {
     QuoteCheck check =
         new QuoteCheck(request, rows.stream().flatMap(row -> row.wording().quotes()), others);
     return new LateList(
-        today(), met, rows.stream().map(row -> item(row.work(), row.wording(), check)).toList());
+        today(),
+        met,
+        rows.stream().map(row -> item(row.work(), row.wording(), sources, check)).toList());
   }
 
-  private LateItem item(LateWork work, LateWork.Wording wording, QuoteCheck check) {
+  private LateItem item(
+      LateWork work, LateWork.Wording wording, LateSources sources, QuoteCheck check) {
     return new LateItem(
         work.kind(),
         work.id(),
@@ -113,10 +116,11 @@ public record LateListQuery(RequestContext request) {
         work.reference(),
         check.print(wording.source()),
         work.standing(),
-        work.tasks(request),
+        work.tasks(sources),
         wording.delay(),
         Sentence.withFullStop(check.print(wording.reason())),
-        Optional.of(wording.path()).filter(path -> !path.isEmpty()));
+        Optional.of(wording.path()).filter(path -> !path.isEmpty()),
+        work.typeName());
   }
 
   private UnfinishedWork unfinished(Set<HomeList> withRows, Optional<LocalDate> droppedSince) {

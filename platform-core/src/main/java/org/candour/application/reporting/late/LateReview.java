@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.request.CommandContext;
-import org.candour.application.common.request.RequestContext;
 import org.candour.application.reporting.figures.FullReviews;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
@@ -73,8 +72,13 @@ record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTas
   }
 
   @Override
-  public List<LateTask> tasks(RequestContext request) {
-    return behind.stream().map(task -> LateTask.of(task, request)).distinct().toList();
+  public List<LateTask> tasks(LateSources sources) {
+    return behind.stream().map(task -> LateTask.of(task, sources.request())).distinct().toList();
+  }
+
+  @Override
+  public String typeName() {
+    return review.imported() || review.kind() == ReviewSummary.Kind.MATTER ? "" : review.typeName();
   }
 
   @Override

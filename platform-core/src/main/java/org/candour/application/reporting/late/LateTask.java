@@ -11,7 +11,7 @@ import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.OwedTask;
 
 /**
- * One task of a piece of late work, in words that every reader may see.
+ * One task of a piece of late work. Only an action's name differs between readers.
  *
  * @param name for an action, where it comes from
  * @param owner a post, a group or the policy's name for an agency
@@ -28,6 +28,10 @@ public record LateTask(
     Standing standing,
     String status,
     boolean ofReview) {
+
+  LateTask named(String other) {
+    return new LateTask(other, owner, first, dates, target, standing, status, ofReview);
+  }
 
   static LateTask of(OwedTask task, RequestContext request) {
     OwedTask.Timing timing = task.timing();

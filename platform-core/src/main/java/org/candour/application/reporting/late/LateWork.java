@@ -2,7 +2,6 @@ package org.candour.application.reporting.late;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.application.common.request.RequestContext;
 
 /** Work that is behind. Finding it reads no text, so the same work is counted and listed. */
 interface LateWork {
@@ -16,7 +15,12 @@ interface LateWork {
   String reference();
 
   /** Returns what is behind in it, worst first. */
-  List<LateTask> tasks(RequestContext request);
+  List<LateTask> tasks(LateSources sources);
+
+  /** Returns the name of the type of its live review, which discloses no outcome; may be empty. */
+  default String typeName() {
+    return "";
+  }
 
   Wording wording(LateSources sources);
 

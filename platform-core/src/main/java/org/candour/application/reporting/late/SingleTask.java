@@ -1,7 +1,6 @@
 package org.candour.application.reporting.late;
 
 import java.util.List;
-import org.candour.application.common.request.RequestContext;
 import org.candour.engine.summary.OwedTask;
 
 /**
@@ -19,8 +18,8 @@ record SingleTask(
     implements LateWork {
 
   @Override
-  public List<LateTask> tasks(RequestContext request) {
-    return List.of(LateTask.of(task, request));
+  public List<LateTask> tasks(LateSources sources) {
+    return List.of(LateTask.of(task, sources.request()));
   }
 
   @Override

@@ -64,7 +64,8 @@ class PaperLayoutTest {
         List.of(tasks),
         "",
         "",
-        Optional.empty());
+        Optional.empty(),
+        "");
   }
 
   private static LateTask task(String name, int daysLate, boolean ofReview) {
