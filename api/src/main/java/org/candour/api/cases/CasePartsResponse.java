@@ -56,6 +56,7 @@ public record CasePartsResponse(
   public record OfReview(
       String review,
       ReviewResponse.TypeResponse type,
+      String name,
       int framework,
       EventTime opened,
       String agency,
@@ -117,6 +118,7 @@ public record CasePartsResponse(
       return new OfReview(
           whole.review(),
           whole.type(),
+          whole.name(),
           whole.framework(),
           whole.opened(),
           whole.agency(),
