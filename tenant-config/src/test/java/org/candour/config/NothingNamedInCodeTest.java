@@ -54,11 +54,12 @@ class NothingNamedInCodeTest {
       String text = " " + normalise(file.getFileName() + "\n" + source) + " ";
       Set<String> words = new HashSet<>(List.of(text.split(" ", -1)));
       names.stream()
-          // The shared vocabulary has this national term, which is spelt out in one place.
+          // The shared vocabulary has these terms, which are spelt out in one place.
           .filter(
               name ->
                   !(file.endsWith("ReviewConcepts.java")
-                      && name.equals(ReviewConcepts.ALWAYS_HELD)))
+                      && Set.of(ReviewConcepts.ALWAYS_HELD, ReviewConcepts.EXERCISE_TYPE)
+                          .contains(name)))
           .filter(name -> words.containsAll(wordsByName.get(name)))
           .filter(name -> text.contains(" " + name + " "))
           .forEach(name -> found.add(file + " names “" + name + "”"));

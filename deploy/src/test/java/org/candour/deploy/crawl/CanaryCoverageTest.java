@@ -231,7 +231,7 @@ class CanaryCoverageTest {
           "Holds an area or a reason, for the readers of CaseVoided, which has a canary",
           "EndReviewEarly ReviewEndedEarly PassOn CasePassedOn AcceptAsLedElsewhere",
           "Holds only dates, codes or the ids of questions or steps",
-          "RecordDeath PublicReferralRedacted SendNotices",
+          "RecordDeath PublicReferralRedacted SendNotices ReviewContinued",
           "Its only text is copied from AccessDecisionApproved, which has a canary",
           "AccessGranted",
           "Quotes findings and actions, which have canaries, once one of their readers sends them for approval. PeriodReportTest checks their erasure",

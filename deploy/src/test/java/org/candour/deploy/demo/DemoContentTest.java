@@ -262,7 +262,7 @@ class DemoContentTest {
   @Test
   void a_letter_gives_the_outcome_of_the_referral_and_not_a_later_decision() {
     assertThat(letterToReferrer(MANAGER, reference("Dennis Harcourt")))
-        .contains("was “Safeguarding Adult Review”");
+        .contains("this outcome: Safeguarding Adult Review.");
   }
 
   @Test

@@ -62,9 +62,6 @@ public record ReviewType(
   /** The concept of a type that another area leads. */
   public static final String LED_ELSEWHERE = "review led by another area";
 
-  /** The concept of a type that is held on every referral, to decide what follows. */
-  public static final String RAPID_REVIEW = "rapid review";
-
   /**
    * Creates the pathway for the duties of the case itself, whichever review follows. It has no
    * criteria and begins with the first referral.

@@ -8,6 +8,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.summary.ReviewConcepts;
 
 /**
  * A duty, now owed, to open a review that is already decided.
@@ -40,18 +41,18 @@ public record DecidedOpening(ReviewStatus review, StepStatus duty, String outcom
   }
 
   /**
-   * Whether deciding in one type for another would leave a child's case without its rapid review. A
-   * rapid review that does not say what it leads to may be a child's.
+   * Whether deciding in one type for another would leave a child's case without the review that is
+   * always held first. One that does not say what it leads to may be a child's.
    */
-  public static boolean skipsChildRapidReview(ReviewType from, ReviewType next) {
+  public static boolean skipsCompulsoryReview(ReviewType from, ReviewType next) {
     List<StatutoryReview> leadsTo =
         ReviewOutcome.mainDecisions(next).stream()
             .flatMap(decision -> decision.options().stream())
             .flatMap(option -> option.statutoryReview().stream())
             .toList();
     boolean forChild = leadsTo.contains(StatutoryReview.CHILD);
-    return next.concept().equals(ReviewType.RAPID_REVIEW)
+    return next.concept().equals(ReviewConcepts.ALWAYS_HELD)
         ? forChild || leadsTo.isEmpty()
-        : forChild && !from.concept().equals(ReviewType.RAPID_REVIEW);
+        : forChild && !from.concept().equals(ReviewConcepts.ALWAYS_HELD);
   }
 }

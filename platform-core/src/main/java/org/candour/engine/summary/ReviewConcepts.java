@@ -2,7 +2,6 @@ package org.candour.engine.summary;
 
 import java.util.Set;
 import org.candour.domain.pathway.DecisionOption;
-import org.candour.domain.pathway.ReviewType;
 
 /** The terms for full reviews in the vocabulary that all partnerships share. */
 public final class ReviewConcepts {
@@ -21,7 +20,7 @@ public final class ReviewConcepts {
   public static final String JOINT = "joint-review";
 
   /** The type that is held on every referral, to decide what follows. */
-  public static final String ALWAYS_HELD = ReviewType.RAPID_REVIEW;
+  public static final String ALWAYS_HELD = "rapid review";
 
   /** The outcome that leads to a learning exercise, which is not a full review. */
   static final String EXERCISE_OUTCOME = "learning-exercise";

@@ -161,7 +161,7 @@ public final class OutcomesForm extends BuilderForm {
     boolean mustStartAfresh =
         place
             .review()
-            .filter(review -> !DecidedOpening.skipsChildRapidReview(review, next))
+            .filter(review -> !DecidedOpening.skipsCompulsoryReview(review, next))
             .isEmpty();
     Stream<PolicyFormOption> decided =
         ReviewOutcome.mainDecisions(next).stream()

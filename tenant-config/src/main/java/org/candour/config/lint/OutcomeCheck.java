@@ -46,8 +46,11 @@ final class OutcomeCheck implements SemanticChecks.StepCheck {
         .noneMatch(
             step -> step instanceof Step.Decision && review.precedes(step.id(), duty.id()))) {
       found.add(Kind.CANNOT_CARRY_DECISION, problem, "it does not follow a decision");
-    } else if (DecidedOpening.skipsChildRapidReview(review, next.get())) {
-      found.add(Kind.CANNOT_CARRY_DECISION, problem, "that would skip a child’s rapid review");
+    } else if (DecidedOpening.skipsCompulsoryReview(review, next.get())) {
+      found.add(
+          Kind.CANNOT_CARRY_DECISION,
+          problem,
+          "that would skip the first review, which every child’s case must have");
     }
   }
 

@@ -390,7 +390,7 @@ class DecidedAsTest {
         "decided as: full|decided as: ful|not an outcome",
         "done by opening: adult,|''|it has no “done by opening”",
         "after: [{ decide: hold }, agree]|after: [gather]|does not follow a decision",
-        "leads to: adult review|leads to: child review|skip a child’s rapid review"
+        "leads to: adult review|leads to: child review|skip the first review"
       })
   void the_policy_check_refuses_a_decision_that_cannot_be_carried(
       String from, String to, String why) {
