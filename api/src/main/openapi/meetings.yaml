@@ -1055,7 +1055,7 @@ components:
           required: [do, item, direction]
           properties:
             do: { type: string, enum: [move-item] }
-            item: { type: string, minLength: 1, maxLength: 80 }
+            item: { type: string, minLength: 1, maxLength: 200 }
             direction: { type: string, enum: [up, down] }
     AnswerInvitation:
       description: |

@@ -305,6 +305,12 @@ final class OwnTenantCrawl {
     if (route.endsWith("/protections/keep") || route.endsWith("/protections/allow")) {
       return redirected("/lift$", route.substring(route.lastIndexOf('/')));
     }
+    if (route.endsWith("/{meeting}/link")) {
+      return redirected("(/meetings/[^/]+/[^/]+)/move$", "$1/link");
+    }
+    if (route.endsWith("/{meeting}/order")) {
+      return redirected("(/meetings/[^/]+/[^/]+)/move$", "$1/order");
+    }
     if (route.endsWith("/lost-work")) {
       return redirected("/history/removal$", "/lost-work");
     }

@@ -283,6 +283,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     for (String where : List.of("getDocumentTemplate", "document-templates")) {
       all.put(where + ":form", "referral");
     }
+    all.put("document-templates:called", "");
     all.put("bodies", story.body());
     all.put("closes", "2099-01-01");
     all.put("comment", "2");
@@ -416,6 +417,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("concept", "rapid review");
     all.put("yaml", get(unit, base + "/frameworks/" + newest(story)).path("text").asText());
     all.put("Idempotency-Key", UUID.randomUUID().toString());
+    // A mark changes a case's summary, so the pack's PDF must be made again.
+    unit.post(meeting + "/packs/1/pdf", "");
+    Polling.until(
+        "the PDF is ready",
+        () -> unit.send(CrawlRequest.get("", meeting + "/packs/1/pdf")).isSuccessful());
     return all;
   }
 
