@@ -28,6 +28,10 @@ public class DocumentTemplateDownload extends AbstractController {
     return DownloadResponses.word(
         found(
             documentService.template(
-                user(), Optional.ofNullable(version), type, form, Optional.ofNullable(called))));
+                user(),
+                Optional.ofNullable(version),
+                type,
+                form,
+                Optional.ofNullable(called).filter(name -> !name.isEmpty()))));
   }
 }
