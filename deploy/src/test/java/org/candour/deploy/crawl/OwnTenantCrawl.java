@@ -169,6 +169,10 @@ final class OwnTenantCrawl {
   private void ask(Tenant tenant, CrawlEndpoint asked) {
     boolean signsInOrOut = asked.open() && !asked.method().equals("GET");
     if (!signsInOrOut && !found.containsKey(asked.what())) {
+      if (asked.method().equals("GET")
+          && asked.template().endsWith("/{meeting}/packs/{number}/pdf")) {
+        tenant.records().makePackPdf();
+      }
       String key = keys.computeIfAbsent(asked.what(), route -> UUID.randomUUID().toString());
       send(tenant, asked, asked.with(tenant.records().values().with("Idempotency-Key", key)));
     }

@@ -176,6 +176,15 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     return new TenantTestData(unit, partnership, new CrawlValues(all), marks).withCurrentEtags();
   }
 
+  /** Makes the PDF of the meeting's pack again, because changes to its case put it out of date. */
+  void makePackPdf() {
+    String pdf =
+        "/api/partnerships/%s/bodies/%s/meetings/%s/packs/1/pdf"
+            .formatted(partnership, values.of("", "body"), values.of("", "meeting"));
+    unit.post(pdf, "");
+    Polling.until("the PDF is ready", () -> unit.send(CrawlRequest.get("", pdf)).isSuccessful());
+  }
+
   private static int newest(SetupScript story) {
     return BundledFrameworks.newestVersion(new PartnershipId(story.partnership()));
   }
@@ -417,11 +426,6 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("concept", "rapid review");
     all.put("yaml", get(unit, base + "/frameworks/" + newest(story)).path("text").asText());
     all.put("Idempotency-Key", UUID.randomUUID().toString());
-    // A mark changes a case's summary, so the pack's PDF must be made again.
-    unit.post(meeting + "/packs/1/pdf", "");
-    Polling.until(
-        "the PDF is ready",
-        () -> unit.send(CrawlRequest.get("", meeting + "/packs/1/pdf")).isSuccessful());
     return all;
   }
 
