@@ -114,7 +114,7 @@ record ActionWork(Visit visit) {
         action
             .person()
             .filter(cast.everyone()::contains)
-            .orElseGet(() -> cast.contacts(action.agency()).get(0)));
+            .orElseGet(() -> cast.defaultOwner(action.agency())));
   }
 
   /** Its owner reports on an action, or the business unit answers that report. */

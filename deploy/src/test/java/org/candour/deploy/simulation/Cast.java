@@ -313,6 +313,16 @@ final class Cast {
         .toList();
   }
 
+  /** Returns who has an agency's unnamed actions: the holder of any post in every agency. */
+  PersonId defaultOwner(String agency) {
+    return framework.posts().values().stream()
+        .filter(Post::inEvery)
+        .map(post -> new Role(agency, new HoldsPost(post.id())))
+        .flatMap(role -> everyone().stream().filter(person -> role.equals(roles.get(person))))
+        .findFirst()
+        .orElseGet(() -> contacts(agency).get(0));
+  }
+
   /** Returns everyone who works for an agency, starting with its contacts. */
   List<PersonId> of(String agency) {
     return Stream.concat(
