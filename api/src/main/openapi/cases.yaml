@@ -672,7 +672,7 @@ paths:
                 value: { do: lift, protection: "address:relative-1", reason: The wrong person was marked., copies: [NO-2026-0002] }
               allow:
                 summary: Allow a stock phrase
-                value: { do: allow, protection: "quotation:14", phrase: Domestic abuse incident, reason: It identifies nobody. }
+                value: { do: allow, protection: "quotation:14", phrase: Domestic abuse incident, reason: It identifies no one. }
       responses:
         "200":
           description: The decision was recorded.
@@ -1940,7 +1940,7 @@ components:
         subject: { description: "Whom or what it is about: a person, an address, a question or a file." }
         copy: { description: Whether it was copied from another record. }
         setBy: { description: The name of the person who set it. Absent for a copy. }
-        checked: { description: "False while it is a copy, or withholds a phrase, that nobody has kept." }
+        checked: { description: "False while it is a copy, or withholds a phrase, that no one has kept." }
         sources: { description: Where a copy came from. Empty if that was not recorded. }
         copies: { description: "Its direct copies, in cases that the caller can open." }
         otherCopies: { description: How many more cases have a direct copy. }

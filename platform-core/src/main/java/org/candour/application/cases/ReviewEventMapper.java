@@ -89,7 +89,7 @@ public record ReviewEventMapper(
   }
 
   /**
-   * Returns the reviews that the policy ends when nobody was asked. None ends for an API version
+   * Returns the reviews that the policy ends when no one was asked. None ends for an API version
    * before 2027-01-02, whose clients expect it to continue, or while an older node is serving.
    */
   private Set<String> givingWayTo(ReviewCommand.OpenReview command) {

@@ -123,7 +123,7 @@ public record ReviewType(
     return concept.equals(LED_ELSEWHERE);
   }
 
-  /** Whether it settles a difference between partners, and so reviews nobody's care. */
+  /** Whether it settles a difference between partners, and so reviews no one's care. */
   public boolean isEscalation() {
     return concept.equals("escalation");
   }

@@ -49,7 +49,7 @@ record CarriedEntries(Set<String> reviews, Set<ReviewStepKey> returns, Set<Long>
             .filter(id -> !reads.test(id) && !setAside.isMistake(id))
             .flatMap(id -> assessment.review(id).stream())
             .toList();
-    // A carried decision has the earlier one's sequence number for as long as that one stands.
+    // A carried decision has the earlier one's sequence number for as long as that one is in force.
     Set<Long> inUse = sequences(decisions(read));
     Stream<StepStatus> carried =
         decisions(earlier)

@@ -55,7 +55,7 @@ final class ContinuationValidator {
     } else if (!context.isBusinessUnit() && !context.owns(owed.get().review(), owed.get().duty())) {
       result.addViolation(
           Reason.authority(
-              "Only the business unit, or whoever has the task, can open this review."));
+              "Only the business unit, or the person who has the task, can open this review."));
     }
   }
 }

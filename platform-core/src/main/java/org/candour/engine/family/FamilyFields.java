@@ -33,7 +33,7 @@ public final class FamilyFields {
   public static final String DO_NOT_CONTACT = "do-not-contact";
   public static final String HIDE_ADDRESS = "hide-address";
 
-  /** Asked with the family's details and with contact details. The latest answer stands. */
+  /** Asked with the family's details and with contact details. The latest answer applies. */
   public static final Field HIDE_ADDRESS_FIELD =
       field(
           HIDE_ADDRESS,

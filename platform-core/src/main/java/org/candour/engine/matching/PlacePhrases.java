@@ -123,7 +123,7 @@ public final class PlacePhrases {
 
   /**
    * Returns an address's lines from its house's name on, or none if it begins with a street. Its
-   * postcode stands for the place if there is no other.
+   * postcode identifies the place if there is no other.
    */
   private static List<List<String>> fromName(String address) {
     String rest = POSTCODE.matcher(address).replaceAll("");

@@ -28,7 +28,7 @@ public record MeetingDetails(String link, String place, Optional<Integer> minute
   /** The length that calendars show when none was given. */
   public static final int DEFAULT_MINUTES = 60;
 
-  /** Refuses a venue that nobody would be given. */
+  /** Refuses a venue that no one would be given. */
   public static final String NO_VENUE_ONLINE =
       "An online meeting has no venue. Clear the venue, or change the format to in person";
 

@@ -50,7 +50,7 @@ public final class PersonMarks {
     }
   }
 
-  /** Lifting a mark may restate that the address is hidden, which makes it nobody's original. */
+  /** Lifting a mark may restate that the address is hidden, which makes it no one's original. */
   private static boolean completesLift(KnownEntry known, Journal journal) {
     return journal.find(known.sequence() - 1).map(KnownEntry::event).orElse(null)
             instanceof ProtectionReviewed reviewed

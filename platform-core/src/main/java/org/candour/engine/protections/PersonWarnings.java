@@ -11,7 +11,7 @@ import org.candour.engine.family.FamilyFields;
  * One person's "Do not contact" mark and safety warning, and whether their address is hidden.
  *
  * @param inForce those of {@link WarnedAddresses#WARNINGS} that they have
- * @param answer the answer to {@link FamilyFields#HIDE_ADDRESS}; empty if none stands
+ * @param answer the answer to {@link FamilyFields#HIDE_ADDRESS}; empty if none is in force
  */
 public record PersonWarnings(Set<String> inForce, Optional<Boolean> answer) {
   public static final PersonWarnings NONE = new PersonWarnings(Set.of(), Optional.empty());

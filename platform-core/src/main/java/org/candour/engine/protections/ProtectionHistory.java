@@ -78,7 +78,7 @@ public final class ProtectionHistory {
 
   /**
    * Returns the normalised phrases allowed since the protection was last lifted or gained a source.
-   * A further source is a second protection, about which nobody has decided.
+   * A further source is a second protection, about which no one has decided.
    */
   Set<String> allowed(ProtectionKey protection) {
     return sameRow(protection).stream()

@@ -39,7 +39,7 @@ final class VacatedHouses {
   private final Map<String, String> mentioned = new HashMap<>();
 
   /**
-   * The entry in which the business unit last answered no for each person, if that still stands.
+   * The entry in which the business unit last answered no for each person, if that still applies.
    */
   private final Map<String, Long> answeredNo = new HashMap<>();
 
@@ -78,7 +78,7 @@ final class VacatedHouses {
     }
   }
 
-  /** A copied answer, or one that came with a further referral, is nobody's decision here. */
+  /** A copied answer, or one that came with a further referral, is no one's decision here. */
   private boolean isDecision(KnownEntry known) {
     JournalEntry entry = known.entry();
     return Stream.ofNullable(known.event().answers().get(FamilyFields.HIDE_ADDRESS))

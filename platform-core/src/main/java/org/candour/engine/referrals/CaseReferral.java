@@ -222,7 +222,7 @@ public record CaseReferral(
 
   /**
    * Adds the opening's answers, except those that it copied from this referral, and those that are
-   * not known because nobody was asked.
+   * not known because no one was asked.
    */
   CaseReferral acceptedAs(CaseReferral opening) {
     Map<String, Value> all = new HashMap<>(answers);

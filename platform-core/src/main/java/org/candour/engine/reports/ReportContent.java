@@ -201,7 +201,7 @@ public record ReportContent(
                     .filter(
                         answer ->
                             !status.answersReplaceCopies(section.id())
-                                || standsBesideAnswers(section, answer))
+                                || appearsBesideAnswers(section, answer))
                     .anyMatch(counts));
   }
 
@@ -209,7 +209,7 @@ public record ReportContent(
    * Whether a section prints this part of the record whatever its questions' answers say: a
    * decision's own words, or what comes with its tables.
    */
-  public static boolean standsBesideAnswers(ReportTemplate.Section section, ReviewAnswer answer) {
+  public static boolean appearsBesideAnswers(ReportTemplate.Section section, ReviewAnswer answer) {
     return answer.origin() == ReviewAnswer.Origin.DECISION
         || !section.answers().contains(answer.field().id());
   }

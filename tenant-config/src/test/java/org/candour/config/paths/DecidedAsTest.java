@@ -205,7 +205,7 @@ class DecidedAsTest {
     assertThat(agreed(POLICY).refused(opening(2, "adult", "theme")))
         .contains("No decision in this case opens");
     assertThat(agreed(POLICY).by("chair").refused(opening(2, "adult", "full")))
-        .contains("whoever has the task");
+        .contains("the person who has the task");
   }
 
   @Test

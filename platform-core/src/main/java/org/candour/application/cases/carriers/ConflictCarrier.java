@@ -248,7 +248,7 @@ public final class ConflictCarrier {
 
   /**
    * A half-sibling's referral can link two unrelated cases. Their managers must not then lose the
-   * cases that they have been running, through conflicts that nobody declared about those families.
+   * cases that they have been running, through conflicts that no one declared about those families.
    */
   private List<Conflict> sparingLastManager(String caseId, List<Conflict> incoming) {
     if (incoming.stream().allMatch(Conflict::original)) {
@@ -257,9 +257,9 @@ public final class ConflictCarrier {
     Set<PersonId> managers = new HashSet<>(in.data().authorityAt(in.now()).businessUnitMembers());
     managers.removeAll(accessTo(caseId).conflicts().keySet());
     incoming.stream().filter(Conflict::original).map(Conflict::person).forEach(managers::remove);
-    boolean leavesNobody = incoming.stream().map(Conflict::person).toList().containsAll(managers);
+    boolean leavesNoOne = incoming.stream().map(Conflict::person).toList().containsAll(managers);
     return incoming.stream()
-        .filter(conflict -> !(leavesNobody && managers.contains(conflict.person())))
+        .filter(conflict -> !(leavesNoOne && managers.contains(conflict.person())))
         .toList();
   }
 

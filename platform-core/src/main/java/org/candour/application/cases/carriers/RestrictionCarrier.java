@@ -191,7 +191,7 @@ record RestrictionCarrier(ReferralSource in) {
   private static RestrictedWords notRevealed(
       RestrictedWords sentences, Source source, Journal journal) {
     ProtectionHistory history = ProtectionHistory.of(journal);
-    // An earlier release withdrew copies itself, which was nobody's decision.
+    // An earlier release withdrew copies itself, which was no one's decision.
     Set<Long> withdrawn = new HashSet<>();
     for (JournalEntry entry : journal) {
       if (entry.event() instanceof CorrectionEvent.Corrected correction

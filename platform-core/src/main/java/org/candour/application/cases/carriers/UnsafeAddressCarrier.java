@@ -162,7 +162,7 @@ record UnsafeAddressCarrier(ReferralSource in) {
   }
 
   private static List<ProtectionKey> housesLiftedBy(JournalEntry entry, Journal journal) {
-    // An earlier release withdrew copies itself, which was nobody's decision.
+    // An earlier release withdrew copies itself, which was no one's decision.
     if (entry.event() instanceof Corrected withdrawal
         && !entry.metadata().by().equals(Actor.SERVICE)
         && journal.find(withdrawal.sequence()).map(known -> known.entry().event()).orElse(null)

@@ -125,7 +125,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
         .flatMap(report -> ReportStatus.of(review().review(), view.history()).response());
   }
 
-  /** A letter is from whoever sends it. Signing off a report is not signing a letter. */
+  /** A letter is from the user who sends it. Signing off a report is not signing a letter. */
   private String signature() {
     return view.caller().name()
         + "\n"

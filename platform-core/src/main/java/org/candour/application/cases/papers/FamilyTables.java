@@ -53,7 +53,7 @@ public final class FamilyTables {
         subjects.all().stream().map(subject -> row(subject, subjects.complete())).toList());
   }
 
-  /** Returns everyone who is not a subject, with the household first. Empty if there is nobody. */
+  /** Returns everyone who is not a subject, with the household first. Empty if there is no one. */
   public static Optional<Passage.Table> relatives(Family family) {
     List<TableLayout.Row> rows =
         family.householdFirst().stream()
@@ -117,7 +117,7 @@ public final class FamilyTables {
         .orElse(absent(subject, Meaning.SUBJECT_DISABILITY, complete));
   }
 
-  /** Whether nobody has given a date of birth, as opposed to its being kept back. */
+  /** Whether no one has given a date of birth, as opposed to its being kept back. */
   public static boolean isBirthUnknown(SubjectView subject, boolean complete) {
     return subject.member().born().isEmpty()
         && !subject.member().nameErased()

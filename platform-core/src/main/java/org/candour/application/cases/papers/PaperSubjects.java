@@ -59,7 +59,7 @@ public record PaperSubjects(List<SubjectView> all, DeclaredMeanings meanings, bo
         || value.displayText().contains(Value.Erased.MARKER);
   }
 
-  /** Whether it is certain that nobody gave an answer, as opposed to its being kept back. */
+  /** Whether it is certain that no one gave an answer, as opposed to its being kept back. */
   boolean isUnrecorded(SubjectView subject, Meaning meaning) {
     return complete && subject.facts().valuesOf(meaning).noneMatch(PaperSubjects::isHidden);
   }

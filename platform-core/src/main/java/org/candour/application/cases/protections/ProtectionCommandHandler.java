@@ -46,7 +46,7 @@ record ProtectionCommandHandler(CommandContext context, OpenedCase opened) {
     Set<String> lifted = new TreeSet<>();
     Set<String> kept = new TreeSet<>();
     Set<String> closed = new HashSet<>();
-    // A refusal here rolls back the copies too. They go first, so that nobody is asked to check
+    // A refusal here rolls back the copies too. They go first, so that no one is asked to check
     // them.
     boolean inForce = protectionsIn(opened).find(key).isPresent();
     for (DirectCopies.Copy copy : inForce ? copiesOf(key) : List.<DirectCopies.Copy>of()) {

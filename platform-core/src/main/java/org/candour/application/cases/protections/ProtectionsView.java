@@ -20,7 +20,7 @@ public record ProtectionsView(String reference, List<Row> rows) {
    * @param hiddenFrom from whom, in a sentence
    * @param setBy who set it; empty for a copy
    * @param sources where a copy came from; empty if that was not recorded
-   * @param checked false while it is a copy, or withholds a phrase, that nobody has kept
+   * @param checked false while it is a copy, or withholds a phrase, that no one has kept
    * @param copies its direct copies that are in force, in cases that the reader can open
    * @param otherCopies how many more cases have one
    */

@@ -105,10 +105,10 @@ public record SpreadingConflicts(ReferralSource in) {
   private boolean anyStands(List<Source> sources, PersonId person, Set<Source> visited) {
     return sources.isEmpty()
         || sources.stream()
-            .anyMatch(source -> visited.add(source) && stands(source, person, visited));
+            .anyMatch(source -> visited.add(source) && isInForce(source, person, visited));
   }
 
-  private boolean stands(Source source, PersonId person, Set<Source> visited) {
+  private boolean isInForce(Source source, PersonId person, Set<Source> visited) {
     if (source.origin() == Origin.REFERRAL) {
       return referralStands(source.id(), person, onReferrals(person));
     }
@@ -117,7 +117,7 @@ public record SpreadingConflicts(ReferralSource in) {
         .isPresent();
   }
 
-  /** A copy on a referral has no recorded source, so it stands while any original on one does. */
+  /** A copy on a referral has no recorded source, so it applies while any original on one does. */
   private boolean referralStands(String reference, PersonId person, Map<String, Boolean> recorded) {
     Boolean declared = recorded.get(reference);
     if (declared == null || isEndedInItsCase(reference, person)) {

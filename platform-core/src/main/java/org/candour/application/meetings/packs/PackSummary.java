@@ -66,7 +66,7 @@ record PackSummary(
             .orElse("");
   }
 
-  /** Other business with nothing to decide and nobody asked needs no summary. */
+  /** Other business with nothing to decide and no one asked needs no summary. */
   boolean isEmpty() {
     return !isCase() && decisions.isEmpty() && replies().isEmpty();
   }

@@ -175,7 +175,7 @@ final class QuotedAnswers {
     return all;
   }
 
-  /** Stands for a question that a referral asked, so that a missing answer can be reported. */
+  /** Represents a question that a referral asked, so that a missing answer can be reported. */
   private static Value unanswered(KnownEntry entry, Field field) {
     Value given = entry.event().answers().getOrDefault(field.id(), new Value.NotKnown());
     return given.open() instanceof Value.Erased ? new Value.Erased() : new Value.NotKnown();

@@ -9,7 +9,7 @@ import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.validation.Authority;
 
 /**
- * Emails about the conflicts of interest that no task in a case can point out. They name nobody,
+ * Emails about the conflicts of interest that no task in a case can point out. They name no one,
  * and never the record that a conflict came from.
  */
 public record ConflictNotifier(MailEnqueuer context) {

@@ -23,7 +23,9 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.people.InvitedPerson;
 
-/** Chooses who signs an email: a member of the business unit, or whoever arranged a meeting. */
+/**
+ * Chooses who signs an email: a member of the business unit, or the user who arranged a meeting.
+ */
 record MailSenderResolver(MailEnqueuer context, Framework framework) {
   /**
    * Prefers the member who sent it, then the one who last worked on what it is about, then one with

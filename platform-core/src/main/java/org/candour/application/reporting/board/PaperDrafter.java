@@ -128,7 +128,7 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
         .toList();
   }
 
-  /** Lists and counts that work as it stands today, to be read beside the copy that was sent. */
+  /** Lists and counts the current state of that work, to be read beside the copy that was sent. */
   public List<PaperBlock> besideSentCopy(List<LateItem> items) {
     LateList late = new LateList(summaries.day(), Optional.empty(), items);
     LateCounts counts = late.counts();

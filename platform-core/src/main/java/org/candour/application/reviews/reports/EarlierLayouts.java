@@ -43,7 +43,7 @@ final class EarlierLayouts {
     return passages;
   }
 
-  /** A section's heading stands for its only question, unless other text comes between them. */
+  /** A section's heading replaces its only question, unless other text comes between them. */
   private static List<Passage> answers(ReportSection section, boolean concise) {
     List<Passage> passages = new ArrayList<>();
     for (ReportQuestion question : section.questions()) {

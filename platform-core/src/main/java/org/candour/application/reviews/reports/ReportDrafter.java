@@ -32,7 +32,7 @@ import org.candour.engine.reports.ReviewAnswer;
  * correcting the record. The API returns them, and reports before layout 5 print them.
  *
  * @param datesEachEvent whether it gives every notice, death and decision, unlike earlier layouts
- * @param datesStatements whether it dates even a lone answer about proceedings, and names nobody in
+ * @param datesStatements whether it dates even a lone answer about proceedings, and names no one in
  *     a notice about everyone
  */
 record ReportDrafter(

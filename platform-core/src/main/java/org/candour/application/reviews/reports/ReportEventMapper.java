@@ -59,7 +59,7 @@ record ReportEventMapper(ReportView report) {
   }
 
   /**
-   * Saves which events of a long chronology are printed, if nobody has. A later erasure could
+   * Saves which events of a long chronology are printed, if no one has. A later erasure could
    * otherwise leave it short enough to be printed whole.
    */
   private List<JournalEvent> afterFixingEvents(JournalEvent submission) {

@@ -87,7 +87,7 @@ record ReportMaterial(
         .withText(sharedText(answer).orElseGet(() -> tables.forEachSubject(answer)));
   }
 
-  /** A name or a death is always said to be somebody's. */
+  /** A name or a death is always said to be someone's. */
   private Optional<String> sharedText(ReviewAnswer answer) {
     Field fact = answer.field();
     if (answer.origin() != ReviewAnswer.Origin.FACT

@@ -55,7 +55,7 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
   /** Returns the part of a section's text that the answers to its questions do not replace. */
   ReportText besideAnswers(ReportTemplate.Section section) {
     return new ReportText(
-        source(section, answer -> isCopied(answer) && standsBesideAnswers(section, answer)),
+        source(section, answer -> isCopied(answer) && appearsBesideAnswers(section, answer)),
         ReportLayout.format(status));
   }
 
@@ -67,14 +67,14 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
     sources.stream()
         .flatMap(id -> record.answers().to(id, template))
         .filter(answer -> answer.isNarrative() && isCopied(answer))
-        .filter(answer -> !standsBesideAnswers(section, answer))
+        .filter(answer -> !appearsBesideAnswers(section, answer))
         .forEach(answer -> add(answer, kept));
     return Markdown.escape(paragraphs(kept));
   }
 
   /** A statement about the present keeps its own question, unless the section asks the same. */
-  private boolean standsBesideAnswers(ReportTemplate.Section section, ReviewAnswer answer) {
-    return ReportContent.standsBesideAnswers(section, answer)
+  private boolean appearsBesideAnswers(ReportTemplate.Section section, ReviewAnswer answer) {
+    return ReportContent.appearsBesideAnswers(section, answer)
         || (status.hasSummaryPage()
             && answer.isAboutPresent()
             && !asks(section, answer.field().meaning()));

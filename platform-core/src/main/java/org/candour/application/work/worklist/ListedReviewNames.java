@@ -16,7 +16,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.progress.ReviewName;
 
 /**
- * Names the review that each row of a case list stands for, as the caller knows it.
+ * Names the review that each row of a case list represents, as the caller knows it.
  *
  * @param listings the cases' listings by id; empty if the caller reads every review
  */
