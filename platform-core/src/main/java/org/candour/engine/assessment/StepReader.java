@@ -10,13 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.candour.domain.criteria.Answer;
-import org.candour.domain.criteria.Criterion;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.criteria.Finding;
-import org.candour.domain.criteria.Meaning;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.MeetingTask;
@@ -26,15 +19,12 @@ import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimitShape;
-import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.validation.KnownEntry;
-import org.candour.engine.validation.Prohibitions;
 
 /**
  * Derives the status of each step of one review. Steps refer to each other, so each is computed on
@@ -47,7 +37,7 @@ public final class StepReader {
   private final DecisionStatusReader decisions;
   private final CaseJournalIndex index;
   private final StepItemsReader items;
-  private final Prohibitions prohibitions;
+  private final StepGuardReader guards;
 
   private final StepDeadlineBuilder deadlines;
   private final Function<ReviewJournalIndex, StepReader> asItWas;
@@ -56,7 +46,6 @@ public final class StepReader {
   private final Optional<CarriedDecision> carried;
   private final Map<String, Step> byId;
   private final Map<String, StepStatus> cache = new HashMap<>();
-  private final StepPrerequisites prerequisites = new StepPrerequisites(this::asFollowed);
 
   /**
    * Creates a reader.
@@ -82,7 +71,8 @@ public final class StepReader {
     this.index = index;
     this.items = new StepItemsReader(type, review, index, about);
     this.closed = ended.or(this::recordedEnding);
-    this.prohibitions = new Prohibitions(type, index.facts());
+    this.guards =
+        new StepGuardReader(type, review, index, items, this::of, this::asFollowed, this::recorded);
     this.byId = type.byId();
     SubjectDuties.Deadlines deadlinesFor =
         (facts, death, extendedBefore) -> {
@@ -98,9 +88,9 @@ public final class StepReader {
               calculator,
               new ExtensionCalculator(type, review, calculator, extendedBefore),
               new LeadTime(type, this::of, calendar),
-              new RequestTimes(type, review, index, this::of, this::evaluate),
+              new RequestTimes(type, review, index, this::of, guards::evaluate),
               new EscalationDeadlines(review, index.facts(), calendar, about),
-              criterion -> evaluate(criterion, facts),
+              criterion -> guards.evaluate(criterion, facts),
               about);
         };
     this.deadlines = deadlinesFor.apply(index.facts(), Optional.empty(), Long.MAX_VALUE);
@@ -108,7 +98,7 @@ public final class StepReader {
         earlier ->
             new StepReader(
                 framework, type, earlier, index, calendar, about, silent, ended, carried);
-    this.subjects = new SubjectDuties(index, review, this::evaluate, deadlinesFor);
+    this.subjects = new SubjectDuties(index, review, guards::evaluate, deadlinesFor);
   }
 
   /**
@@ -296,7 +286,7 @@ public final class StepReader {
         .filter(
             made ->
                 CarriedDecision.isSettled(status)
-                    && guarded(status.step()).state() != State.NOT_ASKED)
+                    && guards.guarded(status.step()).state() != State.NOT_ASKED)
         .map(made -> made.asPassed(status.step()))
         .orElse(status);
   }
@@ -449,7 +439,7 @@ public final class StepReader {
       return byOpening(step, step.opens().get());
     }
     if (StepItemsReader.handles(step)) {
-      return items.status(step, recorded(step), () -> guarded(step));
+      return items.status(step, recorded(step), () -> guards.guarded(step));
     }
     if (step instanceof Step.Obligation duty && duty.recurrence().isPresent()) {
       return recurringStatus(duty, duty.recurrence().get());
@@ -460,7 +450,7 @@ public final class StepReader {
     return recorded(step)
         .orElseGet(
             () -> {
-              StepStatus open = guarded(step);
+              StepStatus open = guards.guarded(step);
               if (step instanceof Step.Obligation duty) {
                 return duties.answered(duty, open);
               }
@@ -473,7 +463,7 @@ public final class StepReader {
 
   /** If the review was already open, the duty is done as soon as it is owed. */
   private StepStatus byOpening(Step step, String next) {
-    StepStatus own = guarded(step);
+    StepStatus own = guards.guarded(step);
     Optional<KnownEntry> opening =
         otherReviews()
             .filter(other -> other.type().equals(next))
@@ -494,7 +484,7 @@ public final class StepReader {
 
   /** A duty that is done with another step is required only if that step is. */
   private StepStatus followingAnother(Step step, String other) {
-    StepStatus own = guarded(step);
+    StepStatus own = guards.guarded(step);
     if (own.state() == State.NOT_ASKED) {
       return own;
     }
@@ -519,13 +509,13 @@ public final class StepReader {
             .filter(earlier -> !earlier.isDone())
             .toList();
     if (!missing.isEmpty()) {
-      StepStatus open = duties.answered(duty, guarded(duty));
+      StepStatus open = duties.answered(duty, guards.guarded(duty));
       return duties.owed(duty)
           ? open
-          : open.waitingFor(List.of(prerequisiteMissing(duty, missing)));
+          : open.waitingFor(List.of(WaitingReasons.prerequisiteMissing(duty, missing)));
     }
     return duties.asksAny(duty)
-        ? duties.recorded(duty).orElseGet(() -> duties.answered(duty, guarded(duty)))
+        ? duties.recorded(duty).orElseGet(() -> duties.answered(duty, guards.guarded(duty)))
         : StepStatus.withoutDetails(duty, State.NOT_ASKED, List.of());
   }
 
@@ -536,7 +526,7 @@ public final class StepReader {
         ? duties
             .recorded(duty)
             .orElseGet(() -> StepStatus.withoutDetails(duty, State.NOT_ASKED, List.of()))
-        : guarded(duty);
+        : guards.guarded(duty);
   }
 
   private Optional<StepStatus> recorded(Step step) {
@@ -549,172 +539,5 @@ public final class StepReader {
     return step instanceof Step.Endorsement endorsement
         ? decisions.recorded(endorsement)
         : duties.recorded((Step.Obligation) step);
-  }
-
-  /**
-   * Evaluates the guard of a step that has not been done: whether it is required, and what it is
-   * waiting for.
-   */
-  private StepStatus guarded(Step step) {
-    List<Reason> forbidden = prohibitions.against(step, Optional.empty());
-    if (!forbidden.isEmpty()) {
-      return StepStatus.withoutDetails(step, State.NOT_ASKED, forbidden);
-    }
-    StepPrerequisites.PrerequisiteState prerequisite = prerequisites.to(step);
-    if (prerequisite.closed() || isForUnneededMeeting(step)) {
-      return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
-    }
-    List<Reason> waits = new ArrayList<>(prohibitions.notKnown(step, Optional.empty()));
-    boolean hasItems = items.hasItems(step);
-    if (!hasItems && StepItemsReader.dependsOnItems(step) && step.guard().onlyWhen().isEmpty()) {
-      return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
-    }
-    if (!hasItems && step.guard().onlyWhen().isPresent()) {
-      Finding finding = evaluate(step.guard().onlyWhen().get(), index.facts());
-      if (finding.answer() == Answer.NO) {
-        return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
-      }
-      if (finding.answer() == Answer.NOT_KNOWN) {
-        waits.add(notKnown(step, finding));
-      }
-    }
-    if (step instanceof Step.Endorsement endorsement) {
-      endorsable(endorsement, waits);
-    }
-    if (!prerequisite.first().isEmpty()) { // most steps wait, and few readers ask why
-      return StepStatus.withoutDetails(
-          step,
-          State.WAITS,
-          new LazyList<>(() -> withPrerequisites(waits, step, prerequisite.first())));
-    }
-    return StepStatus.withoutDetails(step, waits.isEmpty() ? State.OPEN : State.WAITS, waits);
-  }
-
-  /** A decision that needs no meeting needs no booking, papers or minutes, unless one is booked. */
-  private boolean isForUnneededMeeting(Step step) {
-    if (!(step instanceof Step.Obligation duty)) {
-      return false;
-    }
-    return duty.meetingTask()
-        .filter(task -> task.kind() != MeetingTask.Kind.HELD)
-        .map(task -> byId.get(task.decision()))
-        .filter(decision -> decision.withoutMeeting() && !hasMeeting(decision))
-        .isPresent();
-  }
-
-  private boolean hasMeeting(Step decision) {
-    return recorded(decision).filter(status -> status.state() == State.MET).isPresent()
-        ? review.of(decision.id()).stream()
-            .anyMatch(known -> known.event().basedOnSitting().isPresent())
-        : review.firstBooking(decision.id()).isPresent();
-  }
-
-  private static List<Reason> withPrerequisites(
-      List<Reason> waits, Step step, List<List<StepStatus>> missing) {
-    List<Reason> all = new ArrayList<>(waits);
-    missing.forEach(alternatives -> all.add(prerequisiteMissing(step, alternatives)));
-    return all;
-  }
-
-  /** Evaluates a criterion against the case's facts and the outcomes of the steps it refers to. */
-  private Finding evaluate(Criterion criterion, Facts facts) {
-    Map<String, Value> outcomes = new HashMap<>();
-    criterion
-        .steps()
-        .map(this::asFollowed)
-        .filter(StepStatus::isDone)
-        .forEach(
-            step ->
-                outcomes.put(
-                    Criterion.CameTo.fact(step.step().id()),
-                    new Value.Choice(
-                        step.state() == State.NOT_ASKED
-                            ? Criterion.CameTo.NOT_ASKED
-                            : step.outcome().orElse(""))));
-    criterion
-        .figures()
-        .forEach(
-            figure ->
-                outcomes.put(figure.fact(), new FigureReader(index, review.id()).valueOf(figure)));
-    List<Delay> delays = index.delays(review.id()).all();
-    if (!delays.isEmpty()) {
-      criterion
-          .factIds()
-          .filter(fact -> facts.meanings().of(fact) == Meaning.DELAYED)
-          .forEach(fact -> outcomes.put(fact, new Value.YesNo(Delay.open(delays).isPresent())));
-    }
-    return criterion.evaluate(outcomes.isEmpty() ? facts : facts.with(outcomes));
-  }
-
-  private void endorsable(Step.Endorsement step, List<Reason> waits) {
-    StepStatus decision = of(step.of());
-    if (decision.state() != State.MET) {
-      waits.add(
-          Reason.of(
-                  step.rule(),
-                  "You cannot respond yet to “"
-                      + decision.step().name()
-                      + "”: "
-                      + describe(decision.state())
-                      + ".")
-              .withRemedy("Record “" + decision.step().name() + "” first."));
-    }
-  }
-
-  private Reason notKnown(Step step, Finding finding) {
-    String facts = String.join("; ", finding.because(Answer.NOT_KNOWN));
-    return Reason.of(
-            step.rule(),
-            "More information is needed to tell whether “"
-                + step.name()
-                + "” applies to this case. Confirm the following: "
-                + Sentence.withFullStop(facts))
-        .withRemedy("Add this information to the case details.");
-  }
-
-  /**
-   * Builds the refusal saying that this prerequisite, or one of these alternatives, must be
-   * completed first.
-   */
-  public static Reason prerequisiteMissing(Step step, List<StepStatus> any) {
-    StepStatus first = any.get(0);
-    String names =
-        Sentence.or(
-            any.stream()
-                .map(stepStatus -> "“" + stepStatus.step().name() + "”")
-                .distinct()
-                .toList());
-    String message =
-        names
-            + " comes first, and "
-            + (any.size() == 1 ? describe(first.state()) : "none of them has been recorded")
-            + ".";
-    // Even a weakly enforced rule fixes the order, so skipping ahead requires a reason.
-    boolean weak = step.rule().level().compareTo(Enforcement.REFUSE_UNLESS_REASON) > 0;
-    Rule rule = weak ? step.rule().at(Enforcement.REFUSE_UNLESS_REASON) : step.rule();
-    if (rule.national()
-        && step.signsOffDocument()
-        && any.stream().map(StepStatus::step).allMatch(StepReader::isLocalAddition)) {
-      // A national sign-off needs its document. Any other step before it is a local requirement.
-      rule = first.step().rule().enforcedAs(rule);
-    }
-    return Reason.of(rule, message).withRemedy("Record " + names + " first.");
-  }
-
-  private static boolean isLocalAddition(Step step) {
-    return !step.rule().national()
-        && (step.signsOffDocument()
-            || step.questions().stream()
-                .noneMatch(ask -> ask.field().kind() == FieldKind.DOCUMENT));
-  }
-
-  private static String describe(State state) {
-    if (state == State.RETURNED) {
-      return "it was sent back for reconsideration";
-    }
-    if (state == State.WITH_LADDER) {
-      return "the decision makers disagree";
-    }
-    return "it has not been recorded";
   }
 }

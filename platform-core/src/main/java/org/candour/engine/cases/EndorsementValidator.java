@@ -11,9 +11,9 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.assessment.WaitingReasons;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
@@ -144,7 +144,7 @@ final class EndorsementValidator {
               decision ->
                   result.addRequirement(
                       Strictness.RELEASE_1_1,
-                      StepReader.prerequisiteMissing(step, List.of(decision)),
+                      WaitingReasons.prerequisiteMissing(step, List.of(decision)),
                       "Recorded before the decision that it responds to."));
     }
   }

@@ -19,8 +19,8 @@ import org.candour.engine.assessment.DecisionOptions;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepPrerequisites;
-import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.WaitingReasons;
 import org.candour.engine.decisions.BodyDecisionValidator;
 import org.candour.engine.decisions.CorrectedSitting;
 import org.candour.engine.decisions.DisputedMeetingRecords;
@@ -157,7 +157,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
             first ->
                 found.add(
                     new Attention(
-                        sequence, notValidNow(StepReader.prerequisiteMissing(step, first)))));
+                        sequence, notValidNow(WaitingReasons.prerequisiteMissing(step, first)))));
     index.journal().find(sequence).ifPresent(k -> recheckMeeting(framework, status, k, found));
   }
 

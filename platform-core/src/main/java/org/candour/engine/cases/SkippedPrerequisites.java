@@ -9,8 +9,8 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepPrerequisites;
-import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.WaitingReasons;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.validation.ValidationResult;
 
@@ -25,7 +25,7 @@ record SkippedPrerequisites(ReviewStatus review, StepStatus status) {
     List<Reason> others = new ArrayList<>(status.waitsFor());
     Set<String> skipped = new HashSet<>();
     for (List<StepStatus> any : prerequisites.to(status.step()).first()) {
-      if (others.remove(StepReader.prerequisiteMissing(status.step(), any))) {
+      if (others.remove(WaitingReasons.prerequisiteMissing(status.step(), any))) {
         require(any, prerequisites, skipped, result);
       }
     }
@@ -37,7 +37,7 @@ record SkippedPrerequisites(ReviewStatus review, StepStatus status) {
       StepPrerequisites prerequisites,
       Set<String> skipped,
       ValidationResult result) {
-    Reason reason = StepReader.prerequisiteMissing(status.step(), any);
+    Reason reason = WaitingReasons.prerequisiteMissing(status.step(), any);
     Optional<Step> newer = skippable(any);
     if (newer.isEmpty()) {
       result.addViolation(reason);

@@ -12,8 +12,8 @@ import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
-import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.WaitingReasons;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -139,7 +139,7 @@ class StepTypesTest {
     StepStatus open = StepStatus.withoutDetails(check, StepStatus.State.OPEN, List.of());
 
     assertThat(author.review().precedes(id, signOff.id())).isTrue();
-    assertThat(StepReader.prerequisiteMissing(signOff, List.of(open)).rule())
+    assertThat(WaitingReasons.prerequisiteMissing(signOff, List.of(open)).rule())
         .contains(check.rule().at(signOff.rule().level()));
   }
 
