@@ -61,8 +61,7 @@ public record CaseOverviewBuilder(
     ReviewStatus review = reviewToShow(chosen);
     ReviewProgress progress = ReviewProgress.of(review, now());
     List<StepStatus> requests = currentReturns(review, progress).toList();
-    Optional<OutcomeView> outcome =
-        progress.outcome().map(made -> OutcomeView.of(made, review, view(), head.base()));
+    Optional<OutcomeView> outcome = OutcomeView.of(review, view(), head.base());
     boolean begun = hasMovedOn(progress);
     return new CasePage(
         head,

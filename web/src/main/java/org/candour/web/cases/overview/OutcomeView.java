@@ -26,6 +26,28 @@ import org.candour.web.reviews.reports.ReportSummary;
  */
 public record OutcomeView(String decision, String outcome, List<String> details, List<Link> links) {
 
+  /** Describes the review's decision or, until that is made, its deferrals. */
+  static Optional<OutcomeView> of(ReviewStatus review, CaseView view, String base) {
+    return ReviewOutcome.of(review)
+        .map(outcome -> of(outcome, review, view, base))
+        .or(
+            () ->
+                ReviewOutcome.mainDecisions(review.type()).stream()
+                    .flatMap(decision -> Deferrals.of(decision, review, view).stream())
+                    .findFirst()
+                    .map(deferrals -> undecided(deferrals, review, base)));
+  }
+
+  private static OutcomeView undecided(Deferrals deferrals, ReviewStatus review, String base) {
+    return new OutcomeView(
+        deferrals.decision().name(),
+        review.ended().isPresent() ? "Not decided" : "Not decided yet",
+        List.of(deferrals.sentence()),
+        List.of(
+            Link.to(
+                "Read why it was deferred", HistoryItem.url(base, deferrals.latest().sequence()))));
+  }
+
   static OutcomeView of(ReviewOutcome outcome, ReviewStatus review, CaseView view, String base) {
     StepStatus decision = outcome.decision().inForce();
     List<String> details = new ArrayList<>();
@@ -44,6 +66,9 @@ public record OutcomeView(String decision, String outcome, List<String> details,
     if (decision.doneOutside()) {
       details.add(Provenance.LABEL + ".");
     }
+    Deferrals.of(outcome.decision().step(), review, view)
+        .map(Deferrals::sentence)
+        .ifPresent(details::add);
     List<StepStatus> outdated = new DependentSteps(view).outdated();
     review.steps().stream()
         .filter(step -> reportsOn(step.step(), outcome.decision().step()))
