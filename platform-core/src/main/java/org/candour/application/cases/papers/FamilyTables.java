@@ -18,7 +18,6 @@ import org.candour.engine.family.Sex;
 public final class FamilyTables {
 
   private static final String NOT_RECORDED = "Not recorded";
-  private static final String NOT_KNOWN = "Not known";
 
   private FamilyTables() {}
 
@@ -63,7 +62,7 @@ public final class FamilyTables {
                         TableLayout.Cell.of(
                             member.displayName() + (member.hasDied() ? " (died)" : "")),
                         TableLayout.Cell.of(family.relationshipOf(member)),
-                        TableLayout.Cell.of(born(member).orElse(NOT_KNOWN)),
+                        TableLayout.Cell.of(born(member).orElse(NOT_RECORDED)),
                         TableLayout.Cell.of(inHousehold(member))))
             .toList();
     // Left to its content, a column of years would be set to the right, against the next.
@@ -118,7 +117,7 @@ public final class FamilyTables {
   }
 
   /** Whether no one has given a date of birth, as opposed to its being kept back. */
-  public static boolean isBirthUnknown(SubjectView subject, boolean complete) {
+  public static boolean isBirthUnrecorded(SubjectView subject, boolean complete) {
     return subject.member().born().isEmpty()
         && !subject.member().nameErased()
         && !absentBirth(subject, complete).isEmpty();
@@ -126,7 +125,7 @@ public final class FamilyTables {
 
   /** The family record does not tell a date that was ticked as not known from one left blank. */
   private static String absentBirth(SubjectView subject, boolean complete) {
-    return absent(subject, Meaning.SUBJECT_BIRTH, complete).isEmpty() ? "" : NOT_KNOWN;
+    return absent(subject, Meaning.SUBJECT_BIRTH, complete);
   }
 
   private static Optional<String> born(FamilyMember member) {

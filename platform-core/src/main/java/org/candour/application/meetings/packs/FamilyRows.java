@@ -40,7 +40,7 @@ record FamilyRows(Family family, List<SubjectView> subjects, boolean complete) {
   }
 
   /**
-   * Returns the rows. Apart from a date of birth, what is not known is left out.
+   * Returns the rows. Apart from a date of birth, what is not recorded is left out.
    *
    * @param introduced whether an opening sentence has already named the subjects
    */
@@ -93,8 +93,8 @@ record FamilyRows(Family family, List<SubjectView> subjects, boolean complete) {
             member.sex().map(Sex::label),
             member.ethnicity(),
             member.born().map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText()),
-            Optional.of("date of birth not known")
-                .filter(words -> FamilyTables.isBirthUnknown(subject, complete)),
+            Optional.of("date of birth not recorded")
+                .filter(words -> FamilyTables.isBirthUnrecorded(subject, complete)),
             member.otherNames().map("also known as "::concat))
         .flatMap(Optional::stream)
         .reduce((first, next) -> first + ", " + next)

@@ -199,9 +199,11 @@ class OpeningSentencesTest {
   }
 
   @Test
-  void are_matched_by_details_that_say_a_date_of_birth_is_not_known() {
-    assertThat(FamilyTables.details(subject(Map.of("since", new Value.NotKnown())), true))
+  void are_matched_by_details_that_say_a_date_of_birth_is_not_recorded() {
+    assertThat(FamilyTables.details(subject(Map.of()), true))
         .extracting(fact -> fact.label() + ": " + fact.value())
-        .contains("Date of birth: Not known");
+        .contains("Date of birth: Not recorded");
+    assertThat(FamilyTables.details(subject(Map.of()), false))
+        .noneMatch(fact -> fact.label().equals("Date of birth"));
   }
 }
