@@ -330,8 +330,8 @@ bodies:
         rule: MK-Q-06
         says: The scrutineer seeks assurance from key members through regular one-to-one meetings.
         cites: Handbook, Independent scrutiny
-        level: remind
-        assumed: The handbook says regularly. We have assumed at least once a quarter.
+        level: inform
+        assumed: The handbook says regularly. We suggest once a quarter, and a longer gap is not late.
         at least: 1
         in each: quarter
       strategic-priorities:
@@ -449,8 +449,8 @@ bodies:
         rule: MK-Q-13
         says: The Assurance Group seeks assurance that the safeguarding needs of rough sleepers are being met.
         cites: Handbook, Assurance terms of reference
-        level: remind
-        assumed: The handbook does not say how often. We have assumed once a year.
+        level: inform
+        assumed: The handbook does not say how often. We suggest once a year, and a longer gap is not late.
         at least: 1
         in each: year
 
@@ -515,8 +515,8 @@ bodies:
         rule: MK-T-02
         says: The Delivery Group completes the Section 11 audit for the partnership.
         cites: Handbook, Delivery terms of reference
-        level: remind
-        assumed: The handbook does not say how often. We have assumed once a year.
+        level: inform
+        assumed: The handbook does not say how often. We suggest once a year, and a longer gap is not late.
         at least: 1
         in each: year
       annual-report:
@@ -667,8 +667,8 @@ bodies:
         rule: MK-A-23
         says: The Community Safety Partnership reviews its membership regularly, to make sure that it has the skills it needs.
         cites: Handbook, Community Safety Partnership terms of reference
-        level: remind
-        assumed: The handbook says regularly. We have assumed once a year.
+        level: inform
+        assumed: The handbook says regularly. We suggest once a year, and a longer gap is not late.
         at least: 1
         in each: year
     meets in public: { rule: MK-D-08, says: "Meetings are held in public and streamed online. The public send their questions in advance.", cites: "Handbook, Community Safety Partnership terms of reference", level: refuse }

@@ -67,7 +67,7 @@ outside:
 facts:
   person-name: { name: Name of the person, takes: short text, means: name of the subject }
   born: { name: Date of birth, takes: date, means: date of birth of the subject }
-  incident-on: { name: Date of the death or incident, takes: date, means: date of the incident, event: the death or incident happened, not before: born, personal: no }
+  incident-on: { name: Date of the incident, hint: "If the person died, also give their date of death, even if it is the same day.", takes: date, means: date of the incident, event: the incident happened, not before: born, personal: no }
   council-aware: { name: When the local authority became aware, takes: date and time, means: something else, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
   abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, means: something else, personal: no }
   died: { name: The person died, takes: yes or no, means: whether the subject died, personal: no }
@@ -159,10 +159,10 @@ duties:
     rule: NA-C-32
     says: An independent person scrutinises the effectiveness of the safeguarding arrangements.
     cites: "Children Act, section 16G"
-    level: remind
-    assumed: The law does not say how often. We have assumed once a year.
-    every: 12 months
-    from the last time: yes
+    level: inform
+    assumed: The law does not say how often. We suggest once in each calendar year, and a longer gap is not late.
+    at least: 1
+    in each: year
   adults-report:
     duty: Annual report of the Safeguarding Adults Board published
     who: business-manager
@@ -171,10 +171,10 @@ duties:
     rule: NA-A-11
     says: The annual report sets out the findings of completed reviews, any ongoing reviews, the action taken on findings and the reasons for any decision not to act on one.
     cites: "Care Act, schedule 2"
-    level: remind
-    assumed: The report is due within 12 months of the previous one. The law says as soon as is feasible after the end of the financial year.
-    every: 12 months
-    from the last time: yes
+    level: inform
+    assumed: The law says as soon as is feasible after the end of the financial year. We suggest by the end of December, and a report after that is not late.
+    at least: 1
+    in each: year
 
 case duties:
   care-death-notice:

@@ -12,6 +12,7 @@ import org.candour.domain.body.frequency.Occurrences;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.time.WorkingCalendar;
 
 /** Calculates the status of recurring meetings and duties on a day. */
@@ -79,6 +80,7 @@ public record RecurringObligationCalculator(
       RecurringDuty duty, Frequency frequency, Occurrences occurrences) {
     List<LocalDate> done = frequency.countedDays(occurrences, day);
     return frequency.on(day, occurrences, calendar).stream()
+        .map(expected -> duty.rule().level() == Enforcement.INFORM ? expected.asGuide() : expected)
         .map(
             expected ->
                 new RecurringObligation(

@@ -166,12 +166,24 @@ final class NationalRules {
     }
     Optional<Rule> current = after.ruleAt(now.get()).map(newFramework.rules()::get);
     current
-        .map(other -> weakening(Objects.requireNonNull(oldFramework.rules().get(rule)), other))
+        .map(other -> weakening(baseline(rule, other), other))
         .orElse(Optional.of("no longer required"))
         .ifPresent(how -> add(rule, at, at, how));
     if (!isMerged(at)) {
       compareKeys(rule, at, before.at(at), after.at(now.get()));
     }
+  }
+
+  /** Returns the old rule. A level that Candour's own update sets for it is not a departure. */
+  private Rule baseline(String rule, Rule now) {
+    Rule old = Objects.requireNonNull(oldFramework.rules().get(rule));
+    boolean updated =
+        old.level() != now.level()
+            && old.id().equals(now.id())
+            && after.pathsWithRule(rule).stream()
+                .map(path -> path.child("level"))
+                .anyMatch(level -> after.has(level) && isFromUpdate(level, after.at(level)));
+    return updated ? old.at(now.level()) : old;
   }
 
   private boolean isMerged(PolicyPath at) {

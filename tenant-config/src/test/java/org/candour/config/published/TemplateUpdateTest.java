@@ -90,6 +90,12 @@ class TemplateUpdateTest {
     String updated = BundledUpdates.apply(ID, origin, own).merged().text();
 
     assertThat(DraftComparison.of(own.text(), updated).orElseThrow().departures()).isEmpty();
+
+    String weaker = updated.replace("level: remind", "level: inform");
+    assertThat(DraftComparison.of(own.text(), weaker).orElseThrow().departures())
+        .extracting(departure -> departure.rule())
+        .contains("NA-C-30")
+        .doesNotContain("NA-C-32");
   }
 
   private static PolicyText edited(PolicyText policy, YamlEdit... edits) {

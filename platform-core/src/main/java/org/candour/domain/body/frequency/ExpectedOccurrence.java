@@ -31,6 +31,16 @@ public record ExpectedOccurrence(State state, LocalDate by, String message) {
     return state == State.OPEN || state == State.OVERDUE;
   }
 
+  /** Returns this occurrence for a frequency that is only a guide, and so is never late. */
+  public ExpectedOccurrence asGuide() {
+    return state == State.OVERDUE || state == State.MISSED
+        ? new ExpectedOccurrence(
+            State.UNUSUAL,
+            by,
+            "Not recorded by " + LondonTime.format(by) + ". That date was only a guide.")
+        : this;
+  }
+
   /** Creates an occurrence that is not yet done: overdue, scheduled or open. */
   static ExpectedOccurrence pending(LocalDate by, LocalDate today, boolean set, String message) {
     State inTime = set ? State.SET : State.OPEN;
