@@ -326,7 +326,7 @@ record Developments(Scene at) {
             });
   }
 
-  private static String shortened(String policy, int version, LocalDate from) {
+  static String shortened(String policy, int version, LocalDate from) {
     return LIMIT
         .matcher(policy)
         .replaceAll(

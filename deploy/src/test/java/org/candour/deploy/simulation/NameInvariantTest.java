@@ -1,41 +1,33 @@
 package org.candour.deploy.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.application.Casework;
-import org.candour.application.cases.CaseView;
-import org.candour.application.common.command.TenantUser;
-import org.candour.application.common.lists.ListRows;
-import org.candour.application.reviews.actions.ActionSearchCriteria;
-import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
-import org.candour.application.reviews.actions.ActionView;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.journey.BuiltPolicy;
-import org.candour.document.write.pdf.Passage;
+import org.candour.deploy.simulation.MarkedPolicy.Mark;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
-import org.candour.engine.progress.ReviewProgress;
-import org.candour.engine.progress.ReviewStage;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plays a case into its full review. Whenever its stage or name changes, compares what each person
- * calls it on the case's page, in the case list, as an action's source and in a document's
- * template.
+ * Plays a case into its full review, and compares what each person calls it on pages and in emails,
+ * letters, Word templates and packs. Emails are read after every act. The rest is read when the
+ * review is decided, when it gets its name, and after a late move to a policy with other names.
  */
 @Tag("simulation")
 @Tag("invariant")
@@ -45,119 +37,121 @@ import org.junit.jupiter.params.provider.MethodSource;
 class NameInvariantTest {
   private static final int MOST_ACTS = 120;
 
-  static List<Policy> policies() {
-    return Policy.namedOr(Policy.distinct());
+  /** When the case moves. A late move follows a whole run without one. */
+  enum Move {
+    BEFORE_THE_DECISION,
+    LAST
+  }
+
+  static Stream<Arguments> policies() {
+    return Policy.namedOr(Policy.distinct()).stream()
+        .flatMap(policy -> Stream.of(Move.values()).map(move -> Arguments.of(policy, move)));
   }
 
   @ParameterizedTest
   @MethodSource("policies")
-  void under_a_bundled_policy(Policy policy) throws Exception {
-    try (InstallationFixture installation = InstallationFixture.create()) {
-      World world = World.open(installation, policy, 1);
-      play(
-          world,
-          world.reviewTypes().stream()
-              .filter(type -> ReviewName.possibleFor(type).findAny().isPresent())
-              .findFirst()
-              .orElseThrow());
-    }
+  void under_a_bundled_policy(Policy policy, Move move) throws Exception {
+    play(
+        policy.text().utf8(),
+        type -> type.until().isEmpty() && namingOutcome(type).isPresent(),
+        move);
   }
 
-  @Test
-  void under_a_policy_made_with_the_builder() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void under_a_policy_made_with_the_builder(Move move) throws Exception {
     String built =
         BuiltPolicy.from(new Policy("children-and-adults", true).text().utf8())
             .replaceFirst("(\\s+)name: Hold a review(,?)", "$1called: Learning review$2$0");
+    play(built, type -> type.id().equals("local-review"), move);
+  }
+
+  private static Optional<String> namingOutcome(ReviewType type) {
+    return ReviewOutcome.mainDecisions(type).stream()
+        .flatMap(decision -> decision.options().stream())
+        .filter(option -> option.called().isPresent())
+        .map(DecisionOption::id)
+        .findFirst();
+  }
+
+  private static void play(String text, Predicate<ReviewType> wanted, Move move) throws Exception {
+    ReviewType unmarked =
+        InstallationFixture.TEXTS.framework(ByteString.utf8(text)).reviews().values().stream()
+            .filter(wanted)
+            .max(
+                Comparator.comparing((ReviewType type) -> type.steps().size())
+                    .thenComparing(ReviewType::id))
+            .orElseThrow();
+    MarkedPolicy policy = MarkedPolicy.of(text, unmarked);
     try (InstallationFixture installation = InstallationFixture.create()) {
-      World world = World.open(installation, ByteString.utf8(built), 1);
-      play(world, world.framework().pathway("local-review").orElseThrow());
+      World world = World.open(installation, ByteString.utf8(policy.text()), 1);
+      ReviewType type = world.framework().pathway(unmarked.id()).orElseThrow();
+      Simulation simulation =
+          new Simulation(world, Observer.NONE, List.of(Event.DECLARATION_MADE), false);
+      String reference =
+          simulation.refer(type, new Plot(world.dice(), Plot.Depth.DEEP, namingOutcome(type)));
+      // Their owners have work that does not follow the outcome.
+      Event.ACTIONS_AGREED.force(world, reference);
+      assertSoftly(
+          softly -> {
+            NameChecks checks = new NameChecks(world, installation, reference, softly);
+            if (move == Move.BEFORE_THE_DECISION) {
+              policy.revise(world);
+              Event.CASE_MOVED.force(world, reference);
+            }
+            playUntilNamed(simulation, checks);
+            Event.ACTIONS_AGREED.force(world, reference);
+            checks.checkPagesAndPapers();
+            playUntilAgenciesAreAsked(simulation, checks);
+            if (move == Move.LAST) {
+              policy.revise(world);
+              Event.CASE_MOVED.force(world, reference);
+              checks.checkPagesAndPapers();
+            }
+
+            softly.assertThat(simulation.faults()).isEmpty();
+            softly
+                .assertThat(List.of("letter", "template", "pack"))
+                .as("places that gave the revised name")
+                .allMatch(place -> checks.found(place, Mark.REVISED));
+          });
     }
   }
 
-  private static void play(World world, ReviewType type) {
-    Simulation simulation =
-        new Simulation(world, Observer.NONE, List.of(Event.DECLARATION_MADE), false);
-    Optional<String> naming =
-        ReviewOutcome.mainDecisions(type).stream()
-            .flatMap(decision -> decision.options().stream())
-            .filter(option -> option.called().isPresent())
-            .map(DecisionOption::id)
-            .findFirst();
-    String reference = simulation.refer(type, new Plot(world.dice(), Plot.Depth.DEEP, naming));
-
-    Set<String> compared = new HashSet<>();
-    int named = 0;
-    for (int act = 0; act < MOST_ACTS && named == 0; act++) {
+  /** An email names the review when it asks for a return, which not every full review does. */
+  private static void playUntilAgenciesAreAsked(Simulation simulation, NameChecks checks) {
+    ReviewStatus review = checks.review();
+    if (review.steps().stream()
+        .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
+        .map(StepStatus::step)
+        .filter(review.type()::asksForReturn)
+        .noneMatch(step -> ReviewName.followsOutcome(review, step.id()))) {
+      return;
+    }
+    for (int act = 0; act < MOST_ACTS; act++) {
       simulation.playOneAct();
-      CaseState state = CaseState.read(world, reference);
-      ReviewStatus review = state.assessment().reviews().get(0);
-      ReviewProgress progress = ReviewProgress.of(review, state.now());
-      boolean hasName = ReviewName.called(review).isPresent();
-      if (progress.outcome().isPresent()
-          && compared.add(hasName + " " + progress.currentStage().map(ReviewStage::name))) {
-        if (hasName) {
-          named++;
-          Event.ACTIONS_AGREED.strike(Scene.of(world, reference));
-        }
-        world
-            .cast()
-            .everyone()
-            .forEach(person -> compare(world, world.cast().user(person), reference, review));
+      checks.checkEmails();
+      if (checks.found("email", Mark.OUTCOME) || checks.found("email", Mark.REVISED)) {
+        return;
       }
     }
-    assertThat(simulation.faults()).isEmpty();
-    assertThat(named).as("states with a name, after %s", simulation.log()).isPositive();
+    throw new AssertionError("No email gave the review's name after " + simulation.log());
   }
 
-  private static void compare(World world, TenantUser user, String reference, ReviewStatus whole) {
-    Casework casework = world.casework();
-    List<String> names = new ArrayList<>();
-    Optional<CaseView> view = casework.cases().view(user, reference);
-    view.flatMap(seen -> seen.assessment().review(whole.review()))
-        .map(ReviewName::of)
-        .ifPresent(names::add);
-    for (ListRows.CaseRow row :
-        casework.lists().browse(user, 1).map(list -> list.cases().rows()).orElse(List.of())) {
-      names.add(row.reviewName());
-      row.reviews().forEach(line -> names.add(line.progress().nameOr(line.typeName())));
+  private static void playUntilNamed(Simulation simulation, NameChecks checks) {
+    boolean compared = false;
+    for (int act = 0; act < MOST_ACTS; act++) {
+      simulation.playOneAct();
+      checks.checkEmails();
+      ReviewStatus review = checks.review();
+      if (ReviewName.called(review).isPresent()) {
+        return;
+      }
+      if (!compared && ReviewOutcome.of(review).isPresent()) {
+        compared = true;
+        checks.checkPagesAndPapers();
+      }
     }
-    for (ActionView listed :
-        casework
-            .actions()
-            .list(user, new ActionSearchCriteria("", "", ProgressFilter.ALL, ""), 1)
-            .rows()) {
-      Stream.concat(
-              Stream.of(listed),
-              casework.actions().view(user, reference, listed.action().action()).stream())
-          .forEach(action -> names.add(action.origin().get(0)));
-    }
-    assertThat(Set.copyOf(names)).as("%s calls it", user.person()).hasSizeLessThan(2);
-    if (view.filter(seen -> seen.reads(whole.review()) && seen.toDeclare().isEmpty()).isPresent()) {
-      assertThat(names).containsOnly(ReviewName.of(whole));
-    }
-    if (user.equals(world.manager())) {
-      assertThat(
-              casework
-                  .documents()
-                  .template(
-                      user,
-                      Optional.empty(),
-                      whole.type().id(),
-                      "referral",
-                      ReviewName.called(whole))
-                  .orElseThrow()
-                  .passages())
-          .startsWith(new Passage.Words(ReviewName.of(whole)));
-      assertThat(
-              casework
-                  .documents()
-                  .template(
-                      user,
-                      Optional.empty(),
-                      whole.type().id(),
-                      "referral",
-                      Optional.of("Not a name")))
-          .isEmpty();
-    }
+    throw new AssertionError("The review has no name after " + simulation.log());
   }
 }
