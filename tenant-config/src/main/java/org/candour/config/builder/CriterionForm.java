@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Widget;
+import org.candour.config.form.LocalCriteria;
 import org.candour.config.form.NameValidator;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.SectionNames;

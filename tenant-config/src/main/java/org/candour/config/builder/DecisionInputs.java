@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.candour.config.builder.BuilderForm.Effect;
 import org.candour.config.form.FormField;
+import org.candour.config.form.LocalCriteria;
 import org.candour.config.form.OptionRestriction;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.SectionNames;

@@ -8,6 +8,7 @@ import org.candour.config.builder.Entries.RowKey;
 import org.candour.config.builder.Outcomes.Next;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
+import org.candour.config.form.LocalCriteria;
 import org.candour.config.form.OptionRestriction;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;

@@ -1,19 +1,19 @@
-package org.candour.config.builder;
+package org.candour.config.form;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.config.tree.PolicyNode;
 
 /** Writes a review's criteria into the decision on whether to hold it. */
-record LocalCriteria(PolicyNode review) {
-  static final String MANDATORY = "mandatory";
+public record LocalCriteria(PolicyNode review) {
+  public static final String MANDATORY = "mandatory";
 
   private static final String WHEN = "when";
   private static final String NONE_OF = "none of";
   private static final String RULE = "rule";
 
   /** Has a decision ask a criterion's conditions, so that the referrer's answers need not stand. */
-  static void ask(PolicyNode decision, PolicyNode criterion) {
+  public static void ask(PolicyNode decision, PolicyNode criterion) {
     for (PolicyNode condition : conditions(criterion).descendants().toList()) {
       if (condition.has("fact")) {
         decision
@@ -25,7 +25,7 @@ record LocalCriteria(PolicyNode review) {
   }
 
   /** Flags an outcome whenever a criterion is met. A condition that the policy gave it stays. */
-  void ruleOut(PolicyNode option, PolicyNode criterion) {
+  public void ruleOut(PolicyNode option, PolicyNode criterion) {
     if (isRuledOut(option) || !(option.has(WHEN) || option.has(RULE))) {
       List<Object> criteria = new ArrayList<>();
       option.get(WHEN).items(NONE_OF).forEach(other -> criteria.add(other.value()));
@@ -36,7 +36,7 @@ record LocalCriteria(PolicyNode review) {
   }
 
   /** Stops the criteria from flagging an outcome that has become a review or a deferral. */
-  void allow(PolicyNode option) {
+  public void allow(PolicyNode option) {
     if (isRuledOut(option)) {
       option.remove(WHEN, RULE);
     }
