@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.candour.config.form.CriterionWording;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Widget;
@@ -18,7 +18,6 @@ import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
-import org.candour.domain.rule.Sentence;
 import org.candour.engine.progress.ReviewOutcome;
 
 /**
@@ -40,6 +39,9 @@ final class CriterionForm extends BuilderForm {
           "If it is met, this type of review is ruled out");
 
   private static final String REQUIRED = "required";
+  private static final String ALTERNATIVES = "alternatives";
+  private static final String ALL_OF = "all of";
+  private static final String ANY_OF = "any of";
 
   private final PolicyPath reviewPath;
 
@@ -56,7 +58,7 @@ final class CriterionForm extends BuilderForm {
   @Override
   void fill(FormValues values) {
     values.put("strength", "must meet");
-    values.put("how", "all of");
+    values.put("how", ALL_OF);
     if (reviewOutcomes().size() > 1) {
       values.putAll(REQUIRED, reviewOutcomes().stream().map(PolicyFormOption::value).toList());
     }
@@ -64,10 +66,6 @@ final class CriterionForm extends BuilderForm {
 
   @Override
   List<InputGroup> groups(Entries entries) {
-    List<PolicyFormOption> known =
-        options(reviewPath, "facts").stream()
-            .filter(fact -> root.get("facts").get(fact.value()).text("takes").equals("yes or no"))
-            .toList();
     List<FormField> inputs =
         new ArrayList<>(
             List.of(
@@ -76,12 +74,21 @@ final class CriterionForm extends BuilderForm {
                     .withHint(
                         "For example, The adult has care and support needs. The referral will ask if each is true."),
                 FormField.of(
-                    Widget.BOXES, "details", "Conditions that your policy already has", known),
+                    Widget.BOXES,
+                    "details",
+                    "Conditions that your policy already has",
+                    knownFacts()),
                 FormField.of(
                     Widget.RADIOS,
                     "how",
                     "How many of the conditions are needed?",
-                    PolicyFormOption.listOf("all of", "All of them", "any of", "Any one of them")),
+                    PolicyFormOption.listOf(ALL_OF, "All of them", ANY_OF, "Any one of them")),
+                FormField.of(
+                        Widget.LINES,
+                        ALTERNATIVES,
+                        "Further conditions, of which at least one is also needed (optional)")
+                    .withHint(
+                        "Enter one on each line. For “A, and either B or C”, enter A above, and B and C here."),
                 FormField.select("strength", "How does it affect the decision?", STRENGTHS)
                     .withHint("A decision that goes against it is allowed, but flagged.")));
     if (reviewOutcomes().size() > 1) {
@@ -158,42 +165,58 @@ final class CriterionForm extends BuilderForm {
             "Enter the name of the criterion",
             SectionNames.namesExcept(root.at(reviewPath).get("tests"), ""));
     List<String> facts = new ArrayList<>(entries.all("details"));
-    for (String line : entries.lines("conditions")) {
-      NameValidator.problem(line, SectionNames.namesExcept(document.root().get("facts"), ""))
-          .ifPresent(problem -> entries.reject("conditions", problem));
-      facts.add(
-          document.add(
-              PolicyPath.of("facts"),
-              line,
-              PolicyNode.empty().set("name", line).set("takes", "yes or no")));
-    }
+    facts.addAll(addFacts(entries, document, "conditions"));
     if (facts.isEmpty()) {
       entries.reject("conditions", "Enter or select at least one condition");
     }
     String how = entries.required("how", "Select how many of the conditions are needed");
-    List<String> conditions =
-        facts.stream().map(id -> SectionNames.nameOf(document.root().get("facts"), id)).toList();
+    PolicyNode conditions = group(how, facts);
+    List<String> alternatives = addFacts(entries, document, ALTERNATIVES);
+    if (!alternatives.isEmpty()) {
+      List<PolicyNode> parts =
+          new ArrayList<>(how.equals(ALL_OF) ? conditions.items(ALL_OF) : List.of(conditions));
+      parts.add(group(ANY_OF, alternatives));
+      conditions = PolicyNode.empty().set(ALL_OF, parts);
+    }
     PolicyNode criterion = PolicyNode.empty().set("name", name);
-    new SourceInputs(policy)
-        .defineMainRule(
-            entries,
-            document,
-            criterion,
-            "“"
-                + name
-                + "” is met if "
-                + how
-                + " these apply: "
-                + Sentence.withFullStop(String.join("; ", conditions)),
-            "warn");
+    String wording = new CriterionWording(document.root()).of(criterion.copy().putAll(conditions));
+    new SourceInputs(policy).defineMainRule(entries, document, criterion, wording, "warn");
     criterion.set("strength", entries.required("strength", "Select how it affects the decision"));
-    criterion.set(how, facts.stream().map(fact -> Map.of("fact", fact)).toList());
-    PolicyNode referral = document.open(reviewPath.child("referral"));
-    referral.set(
-        "facts",
-        Stream.concat(referral.texts("facts").stream(), facts.stream()).distinct().toList());
+    criterion.putAll(conditions);
     applyToDecisions(entries, document.open(reviewPath), criterion);
     PolicyPath tests = reviewPath.child("tests");
     return tests.child(document.add(tests, name, criterion));
+  }
+
+  private static PolicyNode group(String how, List<String> facts) {
+    return PolicyNode.empty()
+        .set(how, facts.stream().distinct().map(fact -> Map.of("fact", fact)).toList());
+  }
+
+  /** Returns a yes or no fact for each line of a field, adding those that the policy lacks. */
+  private List<String> addFacts(Entries entries, PolicyDocument document, String field) {
+    List<String> ids = new ArrayList<>();
+    for (String line : entries.lines(field)) {
+      Optional<PolicyFormOption> known =
+          knownFacts().stream().filter(fact -> fact.label().equalsIgnoreCase(line)).findFirst();
+      if (known.isPresent()) {
+        ids.add(known.get().value());
+      } else {
+        NameValidator.problem(line, SectionNames.namesExcept(document.root().get("facts"), ""))
+            .ifPresent(problem -> entries.reject(field, problem));
+        ids.add(
+            document.add(
+                PolicyPath.of("facts"),
+                line,
+                PolicyNode.empty().set("name", line).set("takes", "yes or no")));
+      }
+    }
+    return ids;
+  }
+
+  private List<PolicyFormOption> knownFacts() {
+    return options(reviewPath, "facts").stream()
+        .filter(fact -> root.get("facts").get(fact.value()).text("takes").equals("yes or no"))
+        .toList();
   }
 }

@@ -75,27 +75,43 @@ public record ConditionForm(EditablePolicy policy, String at, String how, List<L
         .findFirst();
   }
 
+  /** Returns the key that combines a section's conditions, which may hold a list or just one. */
+  static Optional<String> combinerOf(PolicyNode section) {
+    return KeyGroup.OPERATORS.keys().stream().filter(section::has).findFirst();
+  }
+
   private static Line line(EditablePolicy policy, PolicyNode test) {
+    return answerLabel(policy.root(), test)
+        .map(
+            label ->
+                new Line(test.text(FACT) + "=" + String.join("|", answers(test)), label, "", test))
+        .orElseGet(() -> new Line("", summarise(policy, test), test.path().text(), test));
+  }
+
+  private static List<String> answers(PolicyNode test) {
+    return test.has("is")
+        ? test.items("is").stream().map(PolicyNode::toString).toList()
+        : List.of("yes");
+  }
+
+  /** Names a simple line's fact and answers; empty for a complex line. */
+  static Optional<String> answerLabel(PolicyNode root, PolicyNode test) {
     if (!test.get(FACT).isText()
         || Stream.of("more than", "at least", "less than").anyMatch(test::has)) {
-      return new Line("", summarise(policy, test), test.path().text(), test);
+      return Optional.empty();
     }
     String id = test.text(FACT);
-    PolicyNode fact = policy.root().get("facts").get(id);
-    List<String> answers =
-        test.has("is")
-            ? test.items("is").stream().map(PolicyNode::toString).toList()
-            : List.of("yes");
+    PolicyNode fact = root.get("facts").get(id);
+    List<String> answers = answers(test);
     List<String> labels =
         ReferenceOptions.answersOf(fact)
             .filter(option -> answers.contains(option.value()))
             .map(PolicyFormOption::label)
             .toList();
-    String label =
+    return Optional.of(
         SectionNames.name(fact).orElse(id)
             + ": "
-            + String.join(" or ", labels.isEmpty() ? answers : labels);
-    return new Line(id + "=" + String.join("|", answers), label, "", test);
+            + String.join(" or ", labels.isEmpty() ? answers : labels));
   }
 
   /** Summarises a complex condition. */

@@ -9,7 +9,7 @@ import org.candour.config.edit.YamlEdits;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 
-/** The further edits that stop a form's change to a step from doing more than it says. */
+/** The further edits that make a form's change to a step or criterion do just what it says. */
 public final class DependentEdits {
   /** An event that does not say who acted, such as "the report was sent". */
   private static final Pattern IMPERSONAL = Pattern.compile("(?!.* by ).* (was|were) .*");
@@ -34,7 +34,9 @@ public final class DependentEdits {
         dropOutdatedEvent(before.at(step), after.get().at(step)).ifPresent(edits::add);
       }
     }
-    return YamlEdits.apply(edited, edits);
+    return edits.isEmpty()
+        ? CriterionEdits.apply(before, after.get())
+        : CriterionEdits.apply(before, YamlEdits.apply(edited, edits));
   }
 
   /**

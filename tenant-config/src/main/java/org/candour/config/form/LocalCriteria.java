@@ -2,6 +2,7 @@ package org.candour.config.form;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.candour.config.tree.PolicyNode;
 
 /** Writes a review's criteria into the decision on whether to hold it. */
@@ -14,13 +15,60 @@ public record LocalCriteria(PolicyNode review) {
 
   /** Has a decision ask a criterion's conditions, so that the referrer's answers need not stand. */
   public static void ask(PolicyNode decision, PolicyNode criterion) {
-    for (PolicyNode condition : conditions(criterion).descendants().toList()) {
-      if (condition.has("fact")) {
+    factsOf(criterion).forEach(fact -> ask(decision, criterion, fact));
+  }
+
+  private static void ask(PolicyNode decision, PolicyNode criterion, String fact) {
+    decision.open("asks").putIfAbsent(fact, question(criterion));
+  }
+
+  private static PolicyNode question(PolicyNode criterion) {
+    return PolicyNode.empty().set(RULE, criterion.text(RULE));
+  }
+
+  private static List<String> factsOf(PolicyNode section) {
+    return section.descendants().flatMap(part -> part.findText("fact").stream()).toList();
+  }
+
+  /**
+   * Follows a change to a criterion. The referral and the decisions ask its new conditions, and the
+   * outcomes that it flagged are flagged by what it now says.
+   *
+   * @param old the criterion before the change; missing if it is new
+   */
+  void follow(PolicyNode old, PolicyNode criterion, List<PolicyNode> decisions) {
+    List<String> known = factsOf(old);
+    List<String> added = factsOf(criterion).stream().filter(fact -> !known.contains(fact)).toList();
+    if (!added.isEmpty()) {
+      PolicyNode referral = review.open("referral");
+      referral.set(
+          "facts",
+          Stream.concat(referral.texts("facts").stream(), added.stream()).distinct().toList());
+    }
+    for (PolicyNode decision : decisions) {
+      added.forEach(fact -> ask(decision, criterion, fact));
+      if (old.get("strength").is(MANDATORY) && conditions(criterion).hasKeys()) {
         decision
-            .open("asks")
-            .putIfAbsent(
-                condition.text("fact"), PolicyNode.empty().set(RULE, criterion.text(RULE)));
+            .get("options")
+            .children()
+            .forEach(option -> replace(option.get(WHEN), old, criterion));
       }
+    }
+    List<String> used = factsOf(review);
+    for (PolicyNode decision : decisions) {
+      PolicyNode asks = decision.get("asks");
+      known.stream()
+          .filter(fact -> !used.contains(fact) && asks.get(fact).equals(question(old)))
+          .forEach(asks::remove);
+    }
+  }
+
+  private static void replace(PolicyNode when, PolicyNode old, PolicyNode criterion) {
+    List<PolicyNode> copies = new ArrayList<>(when.items(NONE_OF));
+    int index = copies.indexOf(conditions(old));
+    if (index >= 0 && !conditions(old).equals(conditions(criterion))) {
+      copies.set(index, conditions(criterion));
+      when.set(NONE_OF, copies);
     }
   }
 
@@ -57,6 +105,6 @@ public record LocalCriteria(PolicyNode review) {
   }
 
   private static PolicyNode conditions(PolicyNode criterion) {
-    return criterion.only(List.of("all of", "any of")).copy();
+    return criterion.only(List.of("all of", "any of", NONE_OF)).copy();
   }
 }

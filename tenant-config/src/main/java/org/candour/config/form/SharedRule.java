@@ -36,7 +36,9 @@ public record SharedRule(EditablePolicy policy, String id) {
     Map<String, PolicyNode> old = definitions(before);
     for (Map.Entry<String, PolicyNode> rule : definitions(edited).entrySet()) {
       PolicyNode kept = old.get(rule.getKey());
-      if (kept == null || kept.equals(rule.getValue())) {
+      if (kept == null
+          || kept.equals(rule.getValue())
+          || followsCriterion(edited, rule.getKey(), kept)) {
         continue;
       }
       SharedRule shared = new SharedRule(after, rule.getKey());
@@ -47,6 +49,15 @@ public record SharedRule(EditablePolicy policy, String id) {
       }
     }
     return new Confined(after.yaml(), detached);
+  }
+
+  /**
+   * Whether only a criterion's proposed wording changed, which its questions and outcomes share.
+   */
+  private static boolean followsCriterion(EditablePolicy edited, String id, PolicyNode kept) {
+    PolicyNode section = edited.ruleDefinitionPath(id).map(edited::at).orElse(PolicyNode.MISSING);
+    return new CriterionWording(edited.root()).isProposed(section)
+        && section.only(KeyGroup.RULE_STATEMENT.keys()).put("says", kept.text("says")).equals(kept);
   }
 
   /** Returns the first definition of every rule, by id. */
