@@ -2154,7 +2154,7 @@ components:
         agency: { type: string, maxLength: 200, description: "For `accept`: replaces the agency that the referrer gave." }
         unlisted: { type: boolean, description: "For `accept`: records the referrer under no agency." }
         why: { type: string, maxLength: 20000, description: "For `accept`: the reason for departing from a rule." }
-        type: { type: string, maxLength: 200, description: "For `accept`: replaces the type of review that the referrer chose, and keeps the date. For `accept-led-elsewhere`: a type of review that another area leads." }
+        type: { type: string, maxLength: 200, description: "For `accept`: replaces the type of review that the referrer chose, and keeps the date. Put any answers that it requires, and the referral lacks, in `answers`. For `accept-led-elsewhere`: a type of review that another area leads." }
         answers: { $ref: "#/components/schemas/AnswerMap" }
         case: { type: string, maxLength: 200, description: "For `add-to-case`: the case reference." }
         people:

@@ -30,6 +30,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.http.DownloadResponses;
 import org.candour.http.MaxBodySize;
@@ -45,13 +46,11 @@ public class ReferralInboxResource extends AbstractResource {
       commands() {
     return Map.of(
         "accept",
-        ReferralInboxResource::accept,
+        this::accept,
         "accept-led-elsewhere",
         (referral, json) ->
             new PublicReferralCommand.AcceptAsLedElsewhere(
-                referral,
-                json.text("type"),
-                FrameworkAnswerParsers.questions(caller().framework()).parseAll(json, "answers")),
+                referral, json.text("type"), answers(json)),
         "add-to-case",
         AddReferralParser::parse,
         "decline",
@@ -131,7 +130,7 @@ public class ReferralInboxResource extends AbstractResource {
   public Response handle(@PathParam("referral") String referral, JsonRequest json) {
     TenantUser user = caller().user();
     PublicReferralCommand.OnReferral command =
-        json.oneOf("do", commands(), ReferralInboxResource::accept).apply(referral, json);
+        json.oneOf("do", commands(), this::accept).apply(referral, json);
     if (command instanceof PublicReferralCommand.AddReferral add) {
       new HideAddressRequirement(json, commandOptions().strictness()).checkWarnings(add.warnings());
     }
@@ -163,11 +162,16 @@ public class ReferralInboxResource extends AbstractResource {
         .orElseThrow(ProblemException::notFound);
   }
 
-  private static PublicReferralCommand.OnReferral accept(String referral, JsonRequest json) {
+  private PublicReferralCommand.OnReferral accept(String referral, JsonRequest json) {
     return new PublicReferralCommand.AcceptReferral(
         referral,
         json.flag("unlisted") ? Optional.of(Appointment.NO_AGENCY) : json.optionalText("agency"),
-        json.optionalText("type"));
+        json.optionalText("type"),
+        answers(json));
+  }
+
+  private Map<String, Value> answers(JsonRequest json) {
+    return FrameworkAnswerParsers.questions(caller().framework()).parseAll(json, "answers");
   }
 
   private static PublicReferralCommand.OnReferral erase(String referral, JsonRequest json) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.fixture.Commands.NOW;
 import static org.candour.deploy.fixture.Commands.done;
 
+import jakarta.ws.rs.core.Response;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reporting.board.ReviewLog;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
@@ -35,8 +38,10 @@ import org.candour.web.cases.ReferralSummary;
 import org.candour.web.cases.overview.CaseOverviewBuilder;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.common.Page;
+import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
+import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -70,6 +75,18 @@ class JoinedReviewsTest {
               returns: { duty: Return sent, who: each involved agency, rule: NS-G-01, asks: { known: { name: What is known?, takes: text, rule: NS-G-01 } } }
               decide: { decision: What next, who: manager, rule: NS-G-01, asks: { serious: { rule: NS-G-01 } }, options: { none: No review, hold: { name: Hold a review, counts as: learning-review } }, if they disagree: not set }
               open: { duty: Full review opened, task: Open the full review, who: manager, after: [{ decide: hold }], rule: NS-G-01, done by opening: full, decided as: go }
+          assured:
+            name: Assured review
+            concept: local review
+            rule: NS-G-01
+            referral:
+              rule: NS-G-01
+              asks:
+                assured-by: { name: Who assured it?, one of: { lead: The lead, nobody: No one yet }, personal: no, must be: [lead], rule: NS-Z-01, says: A lead assures each referral., cites: Handbook, level: refuse }
+                assurer: { name: What is their name?, takes: short text, means: something else, rule: NS-G-01 }
+                serious: { rule: NS-Z-01, must be: yes }
+            steps:
+              write: { duty: Report written, who: manager, rule: NS-G-01 }
           told:
             name: Told review
             concept: local review
@@ -93,7 +110,8 @@ class JoinedReviewsTest {
   private Outcome<PublicReferralView> acceptAs(String type) {
     return desk.execute(
         "mo",
-        new PublicReferralCommand.AcceptReferral(referral, Optional.empty(), Optional.of(type)));
+        new PublicReferralCommand.AcceptReferral(
+            referral, Optional.empty(), Optional.of(type), Map.of()));
   }
 
   @Test
@@ -115,6 +133,102 @@ class JoinedReviewsTest {
     assertThat(review.type().id()).isEqualTo("local");
     assertThat(review.opened().start()).isEqualTo(ReferralDesk.START);
     assertThat(view.history().toString()).contains(ACCOUNT);
+  }
+
+  @SuppressWarnings("UnnecessaryAssignment") // no container injects the services
+  private Response accept(FormData data) {
+    var page =
+        new ReceivedReferralController() {
+          {
+            caseService = desk.casework.cases();
+          }
+
+          @Override
+          protected TenantUser user() {
+            return desk.user("mo");
+          }
+        };
+    page.referral = referral;
+    page.inbox = desk.casework.referralInbox();
+    page.listService = desk.casework.lists();
+    page.email =
+        new EmailAvailability(
+            (Config)
+                Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {Config.class},
+                    (config, method, arguments) -> Optional.empty()));
+    return page.submit(data.with("do", "accept").with("agency", "council"));
+  }
+
+  @Test
+  void is_accepted_once_the_manager_answers_what_the_chosen_type_requires() {
+    FormData chosen = FormData.empty().with("accept-as", "assured");
+    assertThat(RenderedPages.html(accept(chosen)))
+        .contains("name=\"accept-answer-assured-by\"", "href=\"#accept-answer-assured-by\"")
+        .doesNotContain("href=\"#accept-answer-assurer\"");
+
+    FormData typed =
+        chosen.with("accept-answer-assurer", "Ann Lee").with("accept-answer-serious", "yes");
+    assertThat(RenderedPages.html(accept(typed.with("accept-answer-assured-by", "nobody"))))
+        .contains("A lead assures each referral.", "value=\"Ann Lee\"");
+
+    assertThat(accept(typed.with("accept-answer-assured-by", "lead")).getStatus()).isEqualTo(303);
+    CaseView view =
+        desk.view(desk.user("mo"), desk.view("mo", referral).caseReference().orElseThrow());
+    assertThat(view.assessment().reviews().get(0).opened().start()).isEqualTo(ReferralDesk.START);
+    assertThat(view.assessment().facts().of("serious").open()).isEqualTo(new Value.YesNo(true));
+    assertThat(SentReferral.of(view.referrals().all().get(0)).parts().toString())
+        .contains(ACCOUNT, "Ann Lee");
+  }
+
+  @Test
+  void does_not_let_the_manager_replace_what_the_referrer_answered() {
+    var command =
+        new PublicReferralCommand.AcceptReferral(
+            referral,
+            Optional.empty(),
+            Optional.of("told"),
+            Map.of("story", new Value.Text("Nothing.")));
+    assertThat(desk.execute("mo", command).toString())
+        .contains("is not a required question that the referral leaves open");
+  }
+
+  private Response confirmOpening(String caseReference) {
+    return new AnotherReviewController() {
+      {
+        caseService = desk.casework.cases();
+        reference = caseReference;
+      }
+
+      @Override
+      protected TenantUser user() {
+        return desk.user("mo");
+      }
+
+      @Override
+      protected CaseView openCase() {
+        return desk.view(user(), caseReference);
+      }
+    }.check("full", FormData.empty().with("decided", "yes"));
+  }
+
+  @Test
+  void opens_the_next_review_from_its_page_only_once_and_only_after_the_decision() {
+    TenantUser mo = desk.user("mo");
+    String reference = desk.caseOf(acceptAs("local")).reference();
+    assertThat(confirmOpening(reference).getStatus()).isEqualTo(303);
+    assertThat(desk.view(mo, reference).assessment().reviews()).hasSize(1);
+
+    desk.onCase(
+        mo, reference, new DecisionCommand.Decide("review-1", "decide", "hold", serious(true)));
+    assertThat(confirmOpening(reference).getStatus()).isEqualTo(303);
+    assertThat(confirmOpening(reference).getStatus()).isEqualTo(303);
+
+    List<ReviewStatus> reviews = desk.view(mo, reference).assessment().reviews();
+    assertThat(reviews).hasSize(2).noneMatch(ReviewStatus::isSetAside);
+    assertThat(reviews.get(0).step("open").orElseThrow().isDone()).isTrue();
+    assertThat(reviews.get(1).step("scope").orElseThrow().outcome()).contains("go");
   }
 
   private static Map<String, Value> serious(boolean answer) {

@@ -26,6 +26,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.participants.AgencyStandIns;
 
 /** Reads the public referrals that the caller can open. Any other seems not to exist. */
@@ -129,7 +130,8 @@ public record PublicReferralReader(RequestContext request, ReferralAccess access
         List.of(),
         false,
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        request.caller().framework());
   }
 
   private PublicReferralView view(PublicReferralRow row) {
@@ -160,7 +162,12 @@ public record PublicReferralReader(RequestContext request, ReferralAccess access
             .orElse(List.of()),
         stranded,
         referral.flatMap(found -> found.erasureRefusal(request)),
-        new AgencyStandIns(request.authority()).agenciesWithContacts());
+        new AgencyStandIns(request.authority()).agenciesWithContacts(),
+        request
+            .data()
+            .history()
+            .on(LondonTime.dayOf(row.received()))
+            .orElse(request.caller().framework()));
   }
 
   private SentReferral sent(PublicReferralRow row, PublicReferralRepository.Content content) {

@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReferralWarning;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
@@ -20,6 +22,7 @@ import org.candour.domain.rule.Reason;
  * @param caseReference the case that has it, if the caller can open that
  * @param unreached whether emails are not reaching the referrer
  * @param stranded whether it waits, and is closed to the whole business unit
+ * @param policyAtReceipt the version under which accepting it opens a case
  */
 public record PublicReferralView(
     Caller caller,
@@ -31,7 +34,8 @@ public record PublicReferralView(
     List<ReferralMember> members,
     boolean stranded,
     Optional<Reason> erasureRefusal,
-    Set<String> agenciesWithContacts) {
+    Set<String> agenciesWithContacts,
+    Framework policyAtReceipt) {
   /** Returns the members whom it seems to name, and for whom no conflict is recorded. */
   public List<ReferralMember> named() {
     return members.stream().filter(member -> member.named() && !member.conflicted()).toList();
@@ -48,6 +52,16 @@ public record PublicReferralView(
         .filter(
             member -> caller.canActForOthers() || member.person().equals(caller.user().person()))
         .toList();
+  }
+
+  /** Returns what a type of review requires that the referrer's own form did not settle. */
+  public List<PathwayQuestion> unansweredIn(String type) {
+    return sent.filter(
+            own ->
+                own.framework().version() != policyAtReceipt.version()
+                    || !own.referral().type().equals(type))
+        .flatMap(own -> policyAtReceipt.pathway(type).map(own::unansweredIn))
+        .orElse(List.of());
   }
 
   public boolean canDecide() {

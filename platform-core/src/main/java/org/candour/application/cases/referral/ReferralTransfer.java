@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
@@ -79,7 +80,7 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
     RequestContext request = listed.context().request();
     var atReceipt =
         new CommandContext(request, context.options().reportedAt(received), context.fileTexts());
-    ReferralCommand.Refer referral = fitted(framework, type, listed.agency());
+    ReferralCommand.Refer referral = fitted(framework, type, listed.agency(), command.answers());
     requireEffective(atReceipt, referral);
     String reference = cases.create(atReceipt, referral).key();
     var transfer = new ReferralTransfer(listed.context(), item, sent);
@@ -247,15 +248,16 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
 
   /**
    * Fits the answers to another type or version than the form's own: what it no longer takes is
-   * left out, and what it newly requires is not known.
+   * left out, and what it newly requires is not known, unless that is supplied.
    */
-  private ReferralCommand.Refer fitted(Framework framework, ReviewType type, String agency) {
+  private ReferralCommand.Refer fitted(
+      Framework framework, ReviewType type, String agency, Map<String, Value> supplied) {
     ReferralCommand.Refer original = sent.referral();
     Map<String, Value> facts = new HashMap<>(original.facts());
-    Map<String, Value> answers =
-        type.id().equals(original.type())
-            ? new HashMap<>(original.answers())
-            : sent.answersToSameQuestions(type);
+    Map<String, Value> answers = sent.answersToSameQuestions(type);
+    List<PathwayQuestion> unanswered =
+        isSameForm(framework, type) ? List.of() : sent.unansweredIn(type);
+    requireAmong(unanswered, supplied.keySet());
     if (!isSameForm(framework, type)) {
       List<PathwayQuestion> questions = type.referral().questions();
       retainValid(facts, framework.facts().values());
@@ -263,14 +265,52 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
           answers,
           Stream.concat(Referrer.FIELDS.stream(), questions.stream().map(PathwayQuestion::field))
               .toList());
-      questions.stream()
-          .filter(question -> question.rule().isPresent() && question.applies("", new Facts(facts)))
-          .forEach(question -> answers.putIfAbsent(question.field().id(), new Value.NotKnown()));
     }
+    answers.putAll(supplied);
+    supplied.keySet().stream()
+        .filter(framework.facts()::containsKey)
+        .forEach(id -> facts.put(id, supplied.get(id)));
+    List<Reason> lacking = new ArrayList<>();
+    for (PathwayQuestion question : unanswered) {
+      if (question.applies("", new Facts(facts))) {
+        answers.putIfAbsent(question.field().id(), new Value.NotKnown());
+        refusal(question, answers, type).ifPresent(lacking::add);
+      }
+    }
+    RollbackException.refuseIfAny(lacking);
     if (agency.isEmpty()) {
       answers.putIfAbsent(Referrer.ORGANISATION, new Value.Text("Not confirmed"));
     }
     return new ReferralCommand.Refer(type.id(), agency, facts, answers, original.family());
+  }
+
+  /** What the referrer answered cannot be replaced. */
+  private static void requireAmong(List<PathwayQuestion> unanswered, Set<String> supplied) {
+    RollbackException.refuseIfAny(
+        supplied.stream()
+            .filter(
+                id -> unanswered.stream().noneMatch(question -> question.field().id().equals(id)))
+            .sorted()
+            .map(
+                id ->
+                    Reason.input(
+                        id,
+                        "“" + id + "” is not a required question that the referral leaves open."))
+            .toList());
+  }
+
+  /** Returns why an answer cannot be accepted, even with a reason. */
+  private static Optional<Reason> refusal(
+      PathwayQuestion question, Map<String, Value> answers, ReviewType type) {
+    Field field = question.field();
+    Reason missing =
+        Reason.input(
+                field.id(), "“" + type.name() + "” needs an answer to “" + field.label() + "”.")
+            .withRemedy("Ask the referrer and enter the answer, or select another type of review.");
+    return question
+        .validate(answers)
+        .filter(reason -> !question.isDeparture(answers))
+        .map(reason -> answers.get(field.id()) instanceof Value.NotKnown ? missing : reason);
   }
 
   private boolean isSameForm(Framework framework, ReviewType type) {

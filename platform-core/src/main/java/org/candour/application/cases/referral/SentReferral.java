@@ -202,9 +202,24 @@ public record SentReferral(
     return answers;
   }
 
-  /** Returns who sent it, and its answer to each question of another type that asks the same. */
+  /** Returns the questions that a type of review requires in any case, and that it leaves open. */
+  List<PathwayQuestion> unansweredIn(ReviewType type) {
+    Map<String, Value> answers = answersToSameQuestions(type);
+    ReferralTransfer.retainValid(
+        answers, type.referral().questions().stream().map(PathwayQuestion::field).toList());
+    answers.values().removeIf(Value.NotKnown.class::isInstance);
+    return type.referral().askedQuestions().stream()
+        .filter(asked -> asked.rule().isPresent() && !asked.isDocument())
+        .filter(asked -> !asked.isAnswered(answers) && !asked.isExcusedBy(answers))
+        .toList();
+  }
+
+  /** Returns who sent it, and its answer to each question of a type that asks the same. */
   Map<String, Value> answersToSameQuestions(ReviewType type) {
     Map<String, Value> answers = new HashMap<>(referral.answers());
+    if (type.id().equals(referral.type())) {
+      return answers;
+    }
     ReferralTransfer.retainValid(answers, Referrer.FIELDS);
     for (PathwayQuestion asked : type.referral().questions()) {
       givenTo(own -> CaseReferral.asksTheSame(own, asked.field())).stream()

@@ -35,14 +35,20 @@ public sealed interface PublicReferralCommand extends Command {
    * @param agency replaces the agency that the referrer gave; an empty string for an unlisted
    *     organisation
    * @param type replaces the type of review that the referrer chose
+   * @param answers to the questions of that type which the referrer did not answer
    */
   @Stored("AcceptReferral")
   @CommandLabel("Accept a public referral")
-  record AcceptReferral(String referral, Optional<String> agency, Optional<String> type)
+  record AcceptReferral(
+      String referral, Optional<String> agency, Optional<String> type, Map<String, Value> answers)
       implements OnReferral {
+    public AcceptReferral {
+      answers = Map.copyOf(Objects.requireNonNullElse(answers, Map.of()));
+    }
+
     /** Accepts it as the type that the referrer chose. */
     public AcceptReferral(String referral, Optional<String> agency) {
-      this(referral, agency, Optional.empty());
+      this(referral, agency, Optional.empty(), Map.of());
     }
   }
 

@@ -360,10 +360,13 @@ public final class JournalFormat {
     Optional<Set<String>> replaces();
   }
 
-  /** Omits an absent type, to match requests serialised before the field existed. */
+  /** Omits an absent type or answers, to match requests serialised before the fields existed. */
   interface AcceptReferralMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> type();
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Map<String, Value> answers();
   }
 
   /** Omits an absent family, to match requests serialised before the field existed. */

@@ -53,7 +53,8 @@ public class ReceivedReferralController extends AbstractPageController {
               "end-conflict"),
           "Select what to do with this referral");
   private static final Control<String> AGENCY = Control.text("agency").map(ReferrerForm::agencyOf);
-  private static final Control<String> TYPE = Control.text("accept-as", "The type of review", 200);
+  private static final Control<String> TYPE =
+      Control.text(AcceptanceQuestions.TYPE, "The type of review", 200);
   private static final Control<String> CASE =
       Control.text("case", "The case reference", 80)
           .required("Enter the case reference")
@@ -114,8 +115,11 @@ public class ReceivedReferralController extends AbstractPageController {
           referral,
           () -> caseService.view(user(), CASE.get(data)));
     }
-    return FormFlow.of(form -> page(open()))
-        .controls(
+    FormFlow flow = FormFlow.of(form -> page(open()));
+    if (data.is("do", "accept")) {
+      flow = new AcceptanceQuestions(open(), data).addTo(flow);
+    }
+    return flow.controls(
             ACTION,
             AGENCY,
             TYPE,
@@ -139,7 +143,11 @@ public class ReceivedReferralController extends AbstractPageController {
   private PublicReferralCommand.OnReferral command(FormData data) {
     return switch (ACTION.get(data)) {
       case "accept" ->
-          new PublicReferralCommand.AcceptReferral(referral, AGENCY.find(data), TYPE.find(data));
+          new PublicReferralCommand.AcceptReferral(
+              referral,
+              AGENCY.find(data),
+              TYPE.find(data),
+              new AcceptanceQuestions(open(), data).answers().values());
       case LedElsewhereForm.ACTION ->
           new PublicReferralCommand.AcceptAsLedElsewhere(
               referral, data.text("type"), LedElsewhereForm.answers(open(), data).values());

@@ -13,6 +13,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormView;
+import org.candour.web.common.form.Question;
 
 /**
  * View model of one public referral, with the decision on it or its disposal.
@@ -92,6 +93,10 @@ public record ReceivedReferralPage(
 
   public String erasureRefusal() {
     return referral.erasureRefusal().map(Reason::message).orElse("");
+  }
+
+  public List<Question> acceptanceQuestions(FormView form) {
+    return new AcceptanceQuestions(referral, form.data()).shown(form.errors());
   }
 
   public LedElsewhereForm ledElsewhere(FormView form) {
