@@ -42,7 +42,7 @@ class SameRulesIT extends AbstractHttpTestCase {
 
   @TestFactory
   Stream<DynamicTest> refusals() {
-    return Stream.of(atMeeting(), inCase(), inReport(), inPublic(), onDuty())
+    return Stream.of(atMeeting(), inCase(), inReport(), atSignOff(), inPublic(), onDuty())
         .flatMap(List::stream)
         .map(
             refusal ->
@@ -253,6 +253,47 @@ class SameRulesIT extends AbstractHttpTestCase {
             Binds.CURRENT_VERSION,
             () -> unit.post(page(report), "do", "submit", "chair", "amara-cole"),
             untagged(unit, report, "{'do': 'submit-report', 'chair': 'amara-cole'}")));
+  }
+
+  private static List<Refusal> atSignOff() {
+    RawHttpUser unit = as("fiona-grant");
+    String day = TestClock.today().minusDays(7).toString();
+    String stockport = "/partnerships/stockport";
+    String underWay =
+        """
+    {'type': 'case-referral', 'agency': 'police-service', 'received': '%1$s', 'facts': {'child-name': 'Corin Thistlewood', 'born': '2020-01-01'},
+    'steps': [{'step': 'circulated', 'date': '%1$s'}, {'step': 'panel-decision', 'date': '%1$s', 'outcome': 'other-form'},
+    {'step': 'method-endorsed', 'date': '%1$s', 'outcome': 'endorsed'}, {'step': 'other-review-started', 'date': '%1$s'}]}""";
+    String record =
+        stockport
+            + "/cases/"
+            + done(unit, stockport + "/under-way", underWay.formatted(day))
+                .json()
+                .requiredAt("/reference")
+                .asText();
+    RawHttpResponse attached =
+        unit.withToken(
+            "POST /api"
+                + record
+                + "/files?name=Report.txt&review=review-1&step=malr-draft&document=review-report",
+            "\nContent-Type: application/octet-stream",
+            "Corin Thistlewood was not seen.");
+    assertThat(attached.status()).as(attached.body()).isEqualTo(201);
+    enter(
+        unit,
+        record,
+        "{'do': 'agree-actions', 'review': 'review-1', 'step': 'malr-sign-off', 'recommends': 'Share sooner.', 'how': 'By telephone.'}");
+    String form = page(record) + "/reviews/review-1/steps/malr-sign-off/decide";
+    String seen = Jsoup.parse(unit.get(form).body()).select("input[name=seen]").val();
+    return List.of(
+        new Refusal(
+            "“Corin Thistlewood”",
+            Binds.CURRENT_VERSION,
+            () -> unit.post(form, "option", "signed-off", "seen", seen),
+            entry(
+                unit,
+                record,
+                "{'do': 'decide', 'review': 'review-1', 'step': 'malr-sign-off', 'option': 'signed-off'}")));
   }
 
   private static List<Refusal> inCase() {
