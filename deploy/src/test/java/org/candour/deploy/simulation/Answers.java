@@ -37,6 +37,11 @@ record Answers(Dice dice, LocalDate today) {
 
   /** Draws facts that the review type accepts, and that meet as many of its tests as possible. */
   Map<String, Value> facts(Framework framework, ReviewType type) {
+    return facts(framework, type, List.of());
+  }
+
+  /** The same, but none that would rule out one of these conditions. */
+  Map<String, Value> facts(Framework framework, ReviewType type, List<Criterion> wanted) {
     Set<String> births =
         framework.reviews().values().stream()
             .flatMap(
@@ -51,6 +56,10 @@ record Answers(Dice dice, LocalDate today) {
         type.referral().facts().stream().sorted().map(framework.facts()::get).toList();
     return Stream.generate(() -> draw(fields, births))
         .limit(DRAWS)
+        .filter(
+            facts ->
+                wanted.stream()
+                    .noneMatch(when -> when.evaluate(new Facts(facts)).answer() == Answer.NO))
         .filter(
             facts ->
                 type.onlyWhen()

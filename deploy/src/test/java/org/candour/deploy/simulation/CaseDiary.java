@@ -48,6 +48,7 @@ import org.candour.engine.validation.KnownEntry;
 final class CaseDiary {
   private final TalliedReview tallied;
   private final Map<Long, LocalDate> acts = new HashMap<>();
+  private final LateDeadlines late = new LateDeadlines();
   private final Set<String> chosen = new HashSet<>();
   private List<StepStatus> firstDecision = List.of();
   private List<StepStatus> firstSending = List.of();
@@ -104,7 +105,10 @@ final class CaseDiary {
     Optional<LocalDate> passedOn = state.assessment().closure().flatMap(CaseClosure::passedOn);
     tallied.passedOn = passedOn.orElse(TalliedReview.NEVER);
     tallied.closed =
-        Collections.min(List.of(closed(lastInChain(state, review), today), tallied.passedOn));
+        Collections.min(
+            List.of(
+                closed(chain(state, review).reduce(review, (earlier, later) -> later), today),
+                tallied.passedOn));
     tallied.delays =
         review.delays().stream().map(delay -> passedOn.map(delay::endedBy).orElse(delay)).toList();
     noteChoices(state, review);
@@ -149,33 +153,40 @@ final class CaseDiary {
   }
 
   /** Simulated meetings wait for a quorum, so none is inquorate. */
-  private Map<Measure, List<LocalDate>> concerns(CaseState state, ReviewStatus review) {
+  private Map<Measure, List<LocalDate>> concerns(CaseState state) {
+    List<ReviewStatus> chain = chain(state, state.assessment().reviews().get(0)).toList();
     boolean challenged =
         !Challenges.in(state.file(), state.assessment()).open().isEmpty()
-            || review.steps().stream()
+            || chain.stream()
+                .flatMap(review -> review.steps().stream())
                 .anyMatch(status -> status.state() == StepStatus.State.RETURNED);
+    boolean closed = state.assessment().closure().isPresent();
+    Stream<StepDeadline> missed =
+        (closed ? Stream.of(asLed(state)) : chain.stream())
+            .flatMap(
+                review ->
+                    Stream.concat(
+                        late.clearedFrom(review),
+                        LateDeadlines.onSteps(review)
+                            .filter(due -> due.wasLate() || (closed && isOverdue(due)))));
     return Map.of(
         Measure.DEADLINE_MISSED,
-            state.assessment().closure().isPresent()
-                ? passed(
-                    asLed(state),
-                    Set.of(
-                        StepDeadline.State.MET_LATE,
-                        StepDeadline.State.MISSED,
-                        StepDeadline.State.OVERDUE))
-                : passed(review, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)),
-        Measure.DEADLINE_OVERDUE, passed(review, Set.of(StepDeadline.State.OVERDUE)),
+        passed(missed),
+        Measure.DEADLINE_OVERDUE,
+        passed(chain.stream().flatMap(LateDeadlines::onSteps).filter(CaseDiary::isOverdue)),
         Measure.DISSENT,
-            days(state, act -> act.event() instanceof DecisionEvent.DisagreementRaised),
-        Measure.EXTENDED, days(state, act -> act.event() instanceof ProgressEvent.DeadlineExtended),
+        days(state, act -> act.event() instanceof DecisionEvent.DisagreementRaised),
+        Measure.EXTENDED,
+        days(state, act -> act.event() instanceof ProgressEvent.DeadlineExtended),
         Measure.OVERRIDDEN,
-            days(
-                state,
-                act ->
-                    !(act.event() instanceof ReviewEvent.CaseVoided)
-                        && act.entry().verdict().marks().stream()
-                            .anyMatch(flag -> flag.kind() == EntryFlag.Kind.OVERRIDDEN)),
-        Measure.UNANSWERED, challenged ? List.of(tallied.received) : List.of());
+        days(
+            state,
+            act ->
+                !(act.event() instanceof ReviewEvent.CaseVoided)
+                    && act.entry().verdict().marks().stream()
+                        .anyMatch(flag -> flag.kind() == EntryFlag.Kind.OVERRIDDEN)),
+        Measure.UNANSWERED,
+        challenged ? List.of(tallied.received) : List.of());
   }
 
   private List<LocalDate> days(CaseState state, Predicate<KnownEntry> wanted) {
@@ -189,13 +200,9 @@ final class CaseDiary {
   }
 
   /** A deadline that had passed before the referral counts from the referral. */
-  private List<LocalDate> passed(ReviewStatus review, Set<StepDeadline.State> states) {
-    Stream<StepDeadline> ofSteps =
-        Stream.concat(review.steps().stream(), review.retired().stream())
-            .flatMap(StepStatus::occurrences)
-            .flatMap(step -> step.due().stream());
-    return Stream.concat(ofSteps, review.lateWorkBeyondSteps().stream())
-        .filter(due -> !due.target() && states.contains(due.state()))
+  private List<LocalDate> passed(Stream<StepDeadline> deadlines) {
+    return deadlines
+        .filter(due -> !due.target())
         .flatMap(due -> due.dueBefore().stream())
         .map(end -> Collections.max(List.of(LondonTime.dayOf(end), tallied.received)))
         .toList();
@@ -240,18 +247,22 @@ final class CaseDiary {
     return status.step().questions().stream().filter(ask -> ask.document().signsOff().isPresent());
   }
 
-  /** A referral stays open until the last review that its decision led to has ended. */
-  private static ReviewStatus lastInChain(CaseState state, ReviewStatus review) {
-    return state
-        .file()
-        .journal()
-        .active(ReviewEvent.ReviewContinued.class)
-        .filter(link -> link.from().equals(review.review()))
-        .flatMap(link -> state.assessment().review(link.review()).stream())
-        .filter(next -> !next.isSetAside())
-        .findFirst()
-        .map(next -> lastInChain(state, next))
-        .orElse(review);
+  private static boolean isOverdue(StepDeadline due) {
+    return due.state() == StepDeadline.State.OVERDUE;
+  }
+
+  /** Returns a review and those that its decision led to, which are all one referral. */
+  private static Stream<ReviewStatus> chain(CaseState state, ReviewStatus review) {
+    return Stream.concat(
+        Stream.of(review),
+        state
+            .file()
+            .journal()
+            .active(ReviewEvent.ReviewContinued.class)
+            .filter(link -> link.from().equals(review.review()))
+            .flatMap(link -> state.assessment().review(link.review()).stream())
+            .filter(next -> !next.isSetAside())
+            .flatMap(next -> chain(state, next)));
   }
 
   private LocalDate closed(ReviewStatus review, LocalDate today) {
@@ -286,17 +297,8 @@ final class CaseDiary {
     ReviewStatus review = asLed(state);
     tallied.limitedBy(FirstLimit.of(review));
     tallied.clocks = () -> ClockSpan.of(review);
-    tallied.concerns = concerns(state, state.assessment().reviews().get(0));
-    tallied.missedLater =
-        state
-            .file()
-            .journal()
-            .active(ReviewEvent.ReviewContinued.class)
-            .flatMap(link -> state.assessment().review(link.review()).stream())
-            .map(
-                later ->
-                    passed(later, Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED)))
-            .toList();
+    late.watch(state);
+    tallied.concerns = concerns(state);
   }
 
   /** A case that is passed on keeps the due dates that it had then. */

@@ -142,7 +142,10 @@ final class Simulation {
   }
 
   String refer(ReviewType type, Plot plot) {
-    Map<String, Value> facts = world.answers().facts(world.framework(), type);
+    return refer(type, plot, world.answers().facts(world.framework(), type));
+  }
+
+  String refer(ReviewType type, Plot plot, Map<String, Value> facts) {
     ReferralCommand.Refer referral =
         new ReferralCommand.Refer(
             type.id(),
@@ -180,6 +183,10 @@ final class Simulation {
   /** People stop working on a case. */
   void drop(String reference) {
     live.removeIf(each -> each.reference.equals(reference));
+  }
+
+  boolean isPlaying() {
+    return !live.isEmpty();
   }
 
   /** Plays until every case is over. */

@@ -13,6 +13,7 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Offer;
@@ -39,10 +40,8 @@ record StepWork(Visit visit) {
   }
 
   private Optional<String> onOwnPage(Step.Obligation duty) {
-    if (duty.decidedAs().isPresent()) {
-      visit.execute(
-          new ReviewCommand.OpenReview(duty.opens().orElseThrow(), "", Map.of(), Map.of())
-              .replacing(Set.of()));
+    if (duty.opens().isPresent()) {
+      visit.execute(opening(duty).replacing(Set.of()));
       return Optional.of("review opened");
     }
     if (duty.publishes().isPresent()
@@ -72,6 +71,18 @@ record StepWork(Visit visit) {
             task ->
                 new MeetingWork(visit.at(visit.task().review(), task.decision()))
                     .prepare(task.kind()));
+  }
+
+  /** A review that is already decided has no form. */
+  private ReviewCommand.OpenReview opening(Step.Obligation duty) {
+    ReviewType next = visit.view().framework().reviews().get(duty.opens().orElseThrow());
+    return duty.decidedAs().isPresent()
+        ? new ReviewCommand.OpenReview(next.id(), "", Map.of(), Map.of())
+        : new ReviewCommand.OpenReview(
+            next.id(),
+            visit.view().assessment().reviews().get(0).agency(),
+            Map.of(),
+            visit.world().answers().to(next.referral().questions(), "", visit.facts()));
   }
 
   private Optional<String> disagree() {

@@ -62,9 +62,6 @@ final class TalliedReview {
   /** The days on which each of a scrutineer's concerns arose. */
   Map<Measure, List<LocalDate>> concerns = Map.of();
 
-  /** For each review that its decision led to, the days on which that one missed a deadline. */
-  List<List<LocalDate>> missedLater = List.of();
-
   /** The days on which each theme was found, by its name. */
   final Map<String, List<LocalDate>> themes = new HashMap<>();
 
@@ -158,15 +155,6 @@ final class TalliedReview {
 
   static boolean leadsToReview(DecisionOption option) {
     return !Collections.disjoint(option.concepts(), FULL_REVIEWS);
-  }
-
-  /** A chain counts once, except that each of its reviews can miss deadlines of its own. */
-  long rows(Measure measure, ReportPeriod period, LocalDate end) {
-    long later =
-        measure == Measure.DEADLINE_MISSED
-            ? missedLater.stream().filter(days -> days.stream().anyMatch(period::contains)).count()
-            : 0;
-    return later + (counts(measure, period, end) ? 1 : 0);
   }
 
   /** Whether a measure counts it in a period that has run until {@code end}. */

@@ -124,10 +124,7 @@ final class Tally {
   List<String> counted(Measure measure, ReportPeriod period, Scope scope) {
     LocalDate end = end(period);
     return Stream.concat(
-            reviews.keySet().stream()
-                .flatMap(
-                    each ->
-                        Stream.generate(() -> each).limit(review(each).rows(measure, period, end))),
+            reviews.keySet().stream().filter(each -> review(each).counts(measure, period, end)),
             actions.entrySet().stream()
                 .filter(each -> scope.actions().test(each.getValue()))
                 .filter(each -> each.getValue().counts(measure, period, end))

@@ -149,7 +149,7 @@ class NothingRestartsInvariantTest {
       if (status.state() == StepStatus.State.OPEN && tried.add(status.step().id())) {
         waysBack(status.step()).forEach(outcome -> goBack(played, status.step(), outcome, next));
         if (status.step().opens().isPresent()) {
-          DAYS.forEach(days -> handOver(neglected(played, days, next), status.step()));
+          DAYS.forEach(days -> handOver(neglected(played, days, next), status.step(), next));
         }
       }
       if (status.state() == StepStatus.State.OPEN
@@ -217,17 +217,34 @@ class NothingRestartsInvariantTest {
     compareRecord("a replacement", state(played), replaced);
   }
 
-  /** Opens the next review with its own referral and, if the policy allows, already decided. */
-  private void handOver(PlayedReview played, Step duty) {
+  /**
+   * Opens the next review with its own referral and, if the policy allows, already decided. Each is
+   * also tried with a move before it and after it.
+   */
+  private void handOver(PlayedReview played, Step duty, Framework next) {
     ReviewStatus review = played.status();
-    FrameworkHistory frameworks = played.caseFile().frameworks();
+    FrameworkHistory both =
+        new FrameworkHistory(List.of(played.caseFile().frameworkOf(review).orElseThrow(), next));
     int end = played.caseFile().journal().size();
     JournalEvent opened =
         new ReviewEvent.ReviewOpened(NEXT, duty.opens().orElseThrow(), review.agency(), Map.of());
-    List<Snapshot> results = new ArrayList<>(List.of(with(played, frameworks, end, opened)));
+    List<List<JournalEvent>> openings = new ArrayList<>(List.of(List.of(opened)));
     if (duty.decidedAs().isPresent()) {
-      JournalEvent link = new ReviewEvent.ReviewContinued(NEXT, review.review(), duty.decidedAs());
-      results.add(with(played, frameworks, end, opened, link));
+      openings.add(
+          List.of(
+              opened, new ReviewEvent.ReviewContinued(NEXT, review.review(), duty.decidedAs())));
+    }
+    JournalEvent move =
+        new CaseMigrationEvent.CaseMigrated(next.version(), Set.of(review.review()));
+    List<Snapshot> results = new ArrayList<>();
+    for (List<JournalEvent> opening : openings) {
+      results.add(
+          with(played, played.caseFile().frameworks(), end, opening.toArray(JournalEvent[]::new)));
+      for (int position : List.of(0, opening.size())) {
+        List<JournalEvent> events = new ArrayList<>(opening);
+        events.add(position, move);
+        results.add(with(played, both, end, events.toArray(JournalEvent[]::new)));
+      }
     }
     for (Snapshot after : results) {
       handovers++;

@@ -194,6 +194,7 @@ class JoinedReviewsTest {
         .contains("is not a required question that the referral leaves open");
   }
 
+  @SuppressWarnings("UnnecessaryAssignment") // no container injects the services
   private Response confirmOpening(String caseReference) {
     return new AnotherReviewController() {
       {

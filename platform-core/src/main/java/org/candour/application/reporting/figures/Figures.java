@@ -224,18 +224,48 @@ public record Figures(
   }
 
   private List<CountedRow> arising(Concern concern) {
-    return dated(
-        review ->
-            review
-                .conduct()
-                .flatMap(
-                    conduct ->
-                        conduct.daysOf(concern).stream().filter(period::contains).findFirst()));
+    return oncePerReferral(
+        dated(
+            review ->
+                review
+                    .conduct()
+                    .flatMap(
+                        conduct ->
+                            conduct.daysOf(concern).stream()
+                                .filter(period::contains)
+                                .findFirst())));
   }
 
   private List<CountedRow> outstanding(Concern concern) {
-    return atEnd(
-        review -> review.conduct().filter(conduct -> conduct.count(concern) > 0).isPresent());
+    return oncePerReferral(
+        atEnd(
+            review -> review.conduct().filter(conduct -> conduct.count(concern) > 0).isPresent()));
+  }
+
+  /** A chain of reviews is one referral, so only the first of its rows counts. */
+  private List<CountedRow> oncePerReferral(List<CountedRow> rows) {
+    Map<List<String>, CountedRow> byReferral = new LinkedHashMap<>();
+    for (CountedRow row : rows) {
+      ReviewSummary first = firstInChain(row.review());
+      byReferral.putIfAbsent(List.of(first.subject(), first.review()), row);
+    }
+    return List.copyOf(byReferral.values());
+  }
+
+  /** A follow-on review counts from the day on which the one before it handed over. */
+  private ReviewSummary firstInChain(ReviewSummary review) {
+    if (!review.route().followsOn()) {
+      return review;
+    }
+    return records.stream()
+        .takeWhile(other -> !other.equals(review))
+        .filter(
+            other ->
+                other.subject().equals(review.subject())
+                    && other.route().handedOver().equals(Optional.of(review.received())))
+        .findFirst()
+        .map(this::firstInChain)
+        .orElse(review);
   }
 
   private List<CountedRow> completed(boolean onTime) {
