@@ -55,7 +55,9 @@ public record DecisionOptions(Facts facts, Optional<ReviewType> type) {
                         option.id(),
                         option.label(),
                         List.of(),
-                        flagNote(decision, option).or(() -> note))
+                        refusalNote(decision, option)
+                            .or(() -> flagNote(decision, option))
+                            .or(() -> note))
                     : withCaution(decision, option))
         .toList();
   }
@@ -79,6 +81,25 @@ public record DecisionOptions(Facts facts, Optional<ReviewType> type) {
     return new Offer.Choice(option.id(), option.label(), List.of(), Optional.of(note));
   }
 
+  /** Warns of the criteria by which the decision's own answers could have an option refused. */
+  private Optional<String> refusalNote(Step.Decision decision, DecisionOption option) {
+    List<String> conditions =
+        type.stream()
+            .flatMap(review -> review.tests().stream())
+            .filter(test -> isRuledOutBy(option, test) && asks(decision, option, test))
+            .map(DecisionOptions::finding)
+            .toList();
+    if (conditions.isEmpty() || onlyWarns(decision, option)) {
+      return Optional.empty();
+    }
+    String consequence =
+        needsReason(decision, option)
+            ? "this goes against the policy and can be chosen only with a reason"
+            : "this cannot be chosen";
+    return Optional.of(
+        "If your answers show that %s, %s.".formatted(Sentence.or(conditions), consequence));
+  }
+
   private boolean asks(Step.Decision decision, DecisionOption option, WeightedCriterion test) {
     return decision.questions().stream()
         .filter(question -> question.applies(option.id(), facts))
@@ -98,17 +119,15 @@ public record DecisionOptions(Facts facts, Optional<ReviewType> type) {
         + (test.strength() == Strength.MUST_MEET ? "” is not met" : "” is met");
   }
 
-  /** Returns the text of a warning's flag. Flags are permanent, so it quotes no case details. */
+  /** Returns the flag for going against the policy. It is permanent, so quotes no case details. */
   public String flag(Step.Decision decision, DecisionOption option) {
     return "“"
         + option.label()
         + AGAINST
-        + opposing(decision, option)
-            .or(
-                () ->
-                    answered(Strength.MANDATORY, Answer.YES)
-                        .filter(test -> isRuledOutBy(option, test))
-                        .findFirst())
+        + answered(Strength.MANDATORY, Answer.YES)
+            .filter(test -> isRuledOutBy(option, test))
+            .findFirst()
+            .or(() -> opposing(decision, option))
             .map(test -> ", under the criterion “" + test.name() + "”")
             .orElse("")
         + ".";
@@ -116,7 +135,8 @@ public record DecisionOptions(Facts facts, Optional<ReviewType> type) {
 
   /** Whether a flag is one that {@link #flag} wrote. */
   public static boolean isAgainstPolicy(EntryFlag flag) {
-    return flag.kind() == EntryFlag.Kind.NOTE && flag.says().contains(AGAINST);
+    return (flag.kind() == EntryFlag.Kind.NOTE || flag.kind() == EntryFlag.Kind.OVERRIDDEN)
+        && flag.says().contains(AGAINST);
   }
 
   private boolean dependsOnAnswers(Step.Decision decision, DecisionOption option) {
@@ -128,8 +148,10 @@ public record DecisionOptions(Facts facts, Optional<ReviewType> type) {
     decision.questions().stream()
         .filter(question -> question.applies(option.id(), facts))
         .forEach(question -> unanswered.put(question.field().id(), new Value.NotKnown()));
+    Answer answer = condition.evaluate(facts.with(unanswered)).answer();
     return condition.factIds().anyMatch(unanswered::containsKey)
-        && condition.evaluate(facts.with(unanswered)).answer() == Answer.NOT_KNOWN;
+        && (answer == Answer.NOT_KNOWN
+            || (answer == Answer.YES && refusalNote(decision, option).isPresent()));
   }
 
   /** Returns an option as it is offered in this case. */
@@ -214,6 +236,11 @@ public record DecisionOptions(Facts facts, Optional<ReviewType> type) {
         .filter(
             test ->
                 test.strength() == strength && test.criterion().evaluate(facts).answer() == answer);
+  }
+
+  /** Returns whether a reason lets the option be chosen when its condition does not hold. */
+  public static boolean needsReason(Step.Decision decision, DecisionOption option) {
+    return option.rule().orElse(decision.rule()).level() == Enforcement.REFUSE_UNLESS_REASON;
   }
 
   /** Returns whether the option can be chosen even when its condition does not hold. */

@@ -264,7 +264,12 @@ final class DecisionValidator {
       options
           .refusal(step, choice.get())
           .ifPresentOrElse(
-              result::addViolation,
+              reason ->
+                  result.addViolation(
+                      reason,
+                      DecisionOptions.needsReason(step, choice.get())
+                          ? options.flag(step, choice.get())
+                          : reason.message()),
               () ->
                   options
                       .warning(step, choice.get())

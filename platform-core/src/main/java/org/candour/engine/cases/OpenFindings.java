@@ -3,6 +3,7 @@ package org.candour.engine.cases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryFlag;
@@ -150,6 +151,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
         .flatMap(step::option)
         .filter(o -> !readsErased(o))
         .flatMap(o -> new DecisionOptions(index.facts()).refusal(step, o))
+        .filter(r -> overrides(sequence, r).findAny().isEmpty())
         .ifPresent(r -> found.add(new Attention(sequence, notValidNow(r))));
     prerequisites.to(step).first().stream()
         .filter(first -> SkippedPrerequisites.skippable(first).isEmpty())
@@ -159,6 +161,17 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
                     new Attention(
                         sequence, notValidNow(WaitingReasons.prerequisiteMissing(step, first)))));
     index.journal().find(sequence).ifPresent(k -> recheckMeeting(framework, status, k, found));
+  }
+
+  /**
+   * Returns the flags which record that an entry departed, with a reason, from the rule behind an
+   * objection. A departure in the choice of outcome excuses nothing about the meeting.
+   */
+  private Stream<EntryFlag> overrides(long sequence, Reason objection) {
+    Optional<String> rule = objection.rule().map(broken -> broken.id().value());
+    return index.journal().find(sequence).stream()
+        .flatMap(known -> known.entry().verdict().marks().stream())
+        .filter(flag -> flag.kind() == EntryFlag.Kind.OVERRIDDEN && flag.rule().equals(rule));
   }
 
   /** A validated decision survives a lawful erasure: an erased value never counts against it. */
@@ -186,6 +199,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
               result)
           .validate(Optional.of(CorrectedSitting.of(decision, basedOn.get(), index.journal())));
       result.refusals(OverrideContext.anonymous(Optional.empty())).stream()
+          .filter(r -> overrides(decision.sequence(), r).allMatch(DecisionOptions::isAgainstPolicy))
           .map(OpenFindings::notValidNow)
           .forEach(r -> found.add(new Attention(decision.sequence(), r)));
     }

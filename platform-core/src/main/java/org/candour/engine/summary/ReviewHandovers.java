@@ -59,8 +59,29 @@ record ReviewHandovers(Assessment assessment, Journal journal) {
         .orElse(review.opened().day());
   }
 
-  /** Without a recorded link or {@code done by opening}, it is inferred from the two types. */
+  /**
+   * Without a record of it, a handover is inferred from the two types. The order of the journal
+   * gives its direction, because two reviews can share every date.
+   */
   private Optional<LocalDate> handover(ReviewStatus earlier, ReviewStatus later) {
+    if (isOpenedBefore(earlier, later)) {
+      return recordedHandover(earlier, later)
+          .or(() -> Optional.of(openedOn(later)).filter(day -> seemsToFollow(earlier, later, day)));
+    }
+    return recordedHandover(earlier, later)
+        .filter(day -> recordedHandover(later, earlier).isEmpty());
+  }
+
+  private boolean isOpenedBefore(ReviewStatus first, ReviewStatus second) {
+    return journal
+        .active(ReviewOpened.class)
+        .map(ReviewOpened::review)
+        .takeWhile(id -> !id.equals(second.review()))
+        .anyMatch(first.review()::equals);
+  }
+
+  /** Returns the day given by a recorded link, or by a step that is {@code done by opening}. */
+  private Optional<LocalDate> recordedHandover(ReviewStatus earlier, ReviewStatus later) {
     if (ReviewChain.in(journal).before(later.review()).anyMatch(earlier.review()::equals)) {
       return Optional.of(openedOn(later));
     }
@@ -68,8 +89,7 @@ record ReviewHandovers(Assessment assessment, Journal journal) {
         .filter(step -> step.step().opens().equals(Optional.of(later.type().id())))
         .flatMap(step -> step.met().stream())
         .map(met -> met.day())
-        .findFirst()
-        .or(() -> Optional.of(openedOn(later)).filter(day -> seemsToFollow(earlier, later, day)));
+        .findFirst();
   }
 
   /** A review with a report has carried out its own decision. */

@@ -24,6 +24,7 @@ import org.candour.domain.quorum.vote.RecordedVotes;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.engine.assessment.DecisionOptions;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.text.FormattedAnswer;
 import org.candour.engine.validation.KnownEntry;
@@ -156,6 +157,8 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
     List<Passage> passages = new ArrayList<>();
     minuted.view().formatter().flags(entry).stream()
         .filter(flag -> flag.kind() == EntryFlag.Kind.OVERRIDDEN)
+        // An outcome that goes against the policy is flagged beside the outcome.
+        .filter(flag -> !DecisionOptions.isAgainstPolicy(flag))
         .forEach(flag -> passages.add(new Passage.Words(flag.says())));
     passages.add(new Passage.Words("Reason for not following the procedure: " + reason.text()));
     return new Row("Procedure", true, "", passages);

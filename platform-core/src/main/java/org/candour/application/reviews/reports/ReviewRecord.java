@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.application.common.request.CommandContext;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.Disagreement;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewStepKey;
@@ -117,6 +119,17 @@ public final class ReviewRecord {
   /** Returns the answers to a step's own questions, which leaves out any reason for a departure. */
   public List<ReviewAnswer> answers(StepStatus step) {
     return answers.of(step).toList();
+  }
+
+  /** Returns the reason given for not following the procedure, unless it is erased or withheld. */
+  public Optional<String> departure(StepStatus step) {
+    return answers
+        .completion(step)
+        .filter(known -> known.entry().verdict().has(EntryFlag.Kind.OVERRIDDEN))
+        .map(known -> known.event().answers().get(CommandContext.WHY))
+        .map(Value::open)
+        .filter(Value.Text.class::isInstance)
+        .map(reason -> withoutRestricted(reason.displayText()));
   }
 
   /** Says who voted against a decision that was still made, and why. */

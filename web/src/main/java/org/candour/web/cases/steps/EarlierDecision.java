@@ -30,7 +30,7 @@ import org.candour.web.common.form.AnswerLine;
 /**
  * A decision or recommendation that a later step responds to, as far as the reader may see it.
  *
- * @param made when it was made and by whom, and any warning that it was flagged with
+ * @param made when it was made and by whom, and any warning or departure from the procedure
  * @param answers the reasons and other answers recorded with it
  */
 public record EarlierDecision(String name, String outcome, String made, List<AnswerLine> answers) {
@@ -136,6 +136,10 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
       record.dissent(decision).ifPresent(text -> lines.add(new AnswerLine("Who disagreed", text)));
     }
     record.answers(decision).forEach(a -> lines.add(new AnswerLine(a.field().label(), a.text())));
+    record
+        .departure(decision)
+        .ifPresent(
+            reason -> lines.add(new AnswerLine("Reason for not following the procedure", reason)));
     return new EarlierDecision(
         decision.step().name(),
         decision.outcomeLabel().orElseThrow(),
@@ -149,8 +153,11 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
             + "."
             + view.history().stream()
                 .filter(entry -> decision.sequence().equals(Optional.of(entry.sequence())))
-                .flatMap(entry -> entry.verdict().marks().stream())
-                .filter(flag -> flag.kind() == EntryFlag.Kind.NOTE)
+                .flatMap(entry -> view.formatter().flags(entry).stream())
+                .filter(
+                    flag ->
+                        flag.kind() == EntryFlag.Kind.NOTE
+                            || flag.kind() == EntryFlag.Kind.OVERRIDDEN)
                 .map(flag -> " " + flag.says())
                 .collect(Collectors.joining()),
         lines);
