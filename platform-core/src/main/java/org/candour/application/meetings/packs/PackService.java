@@ -3,6 +3,7 @@ package org.candour.application.meetings.packs;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,11 @@ import org.candour.proof.ByteString;
 public class PackService {
   /** The maximum length of a note, in characters. */
   public static final int MAX_NOTE_LENGTH = 10_000;
+
+  /** How long a download waits for its PDF. Proxies commonly give up after a minute. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(50);
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final CommandRunner runner;
   private final QueryRunner queries;
@@ -256,9 +262,34 @@ public class PackService {
 
   /**
    * Opens the PDF of what the user may read, and logs the access. Empty until it has been
-   * generated.
+   * generated. The PDFs of an earlier release cannot be matched to their readers, so such a pack's
+   * is generated again while the caller waits.
    */
   public Optional<OpenedPack> open(TenantUser user, PackTarget target, int number) {
+    Optional<OpenedPack> opened = openGenerated(user, target, number);
+    if (opened.isPresent()
+        || !withPack(user, target, number, PackViewBuilder::hadOlderPdf).orElse(false)) {
+      return opened;
+    }
+    requestPdf(user, target, number);
+    awaitGeneration(user, target, number);
+    return openGenerated(user, target, number);
+  }
+
+  private void awaitGeneration(TenantUser user, PackTarget target, int number) {
+    long end = System.nanoTime() + LONGEST_WAIT.toNanos();
+    try {
+      while (System.nanoTime() - end < 0
+          && withPack(user, target, number, PackViewBuilder::isGenerating).orElse(false)) {
+        Thread.sleep(POLL_INTERVAL.toMillis());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Optional<OpenedPack> openGenerated(TenantUser user, PackTarget target, int number) {
+
     return withPack(
             user,
             target,

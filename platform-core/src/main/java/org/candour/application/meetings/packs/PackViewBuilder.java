@@ -43,9 +43,22 @@ record PackViewBuilder(
 
   private Optional<PackCopyRow> copy() {
     String readers = audienceKey();
-    return request.repository(PackRepository.class).copies(request.partnership(), row.id()).stream()
-        .filter(copy -> copy.readers().equals(readers))
-        .findFirst();
+    return copies().stream().filter(copy -> copy.readers().equals(readers)).findFirst();
+  }
+
+  private List<PackCopyRow> copies() {
+    return request.repository(PackRepository.class).copies(request.partnership(), row.id());
+  }
+
+  /** Whether an earlier release laid out the pack, and it has had a PDF since the last erasure. */
+  boolean hadOlderPdf() {
+    return layout().filter(layout -> !layout.isCurrent() || layout.repaged()).isPresent()
+        && copies().stream().anyMatch(copy -> copy.state() != PackCopyRow.State.FAILED);
+  }
+
+  /** Whether a PDF of the pack is being generated, for any reader. */
+  boolean isGenerating() {
+    return copies().stream().anyMatch(copy -> copy.state() == PackCopyRow.State.WAITS);
   }
 
   /** Returns the file id of the user's PDF, or empty until it has been generated. */
