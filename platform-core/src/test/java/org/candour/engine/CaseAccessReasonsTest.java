@@ -393,7 +393,8 @@ class CaseAccessReasonsTest {
               summary.types(),
               any -> Set.of(PeopleFixtures.INSPECTOR),
               person -> false,
-              summary.leftAgenda());
+              summary.leftAgenda(),
+              summary.reviewers());
       BodyFile bodyFile = sessions.bodyFile();
       BodyFile knowing =
           new BodyFile(

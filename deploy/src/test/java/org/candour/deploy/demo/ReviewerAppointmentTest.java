@@ -12,6 +12,7 @@ import static org.candour.deploy.fixture.Values.YES;
 import static org.candour.deploy.fixture.Values.words;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.function.Predicate;
 import org.candour.api.common.json.JsonSerialisation;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.CommissionCommand.AppointReviewer;
@@ -30,12 +32,20 @@ import org.candour.application.common.command.CommissionCommand.RemoveReviewer;
 import org.candour.application.common.command.CommissionCommand.ReplyAsReviewer;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.meetings.packs.PackView;
+import org.candour.application.messaging.mail.MailItem;
+import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.people.AccountProfile;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
 import org.candour.application.reviews.commission.AssignedReview;
@@ -47,6 +57,8 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.AccessEngine;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
@@ -58,6 +70,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each test takes its own copy of the demo's review that has a reviewer. */
 @Tag("database")
@@ -66,6 +80,7 @@ class ReviewerAppointmentTest {
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final TenantUser MANAGER = user("grace-adeyemi");
   private static final TenantUser REVIEWER = user("miriam-aldous");
+  private static final String GROUP = "review-group";
   private static final String PROMISE = "Keep a promise to the family";
 
   @AutoClose
@@ -239,6 +254,108 @@ class ReviewerAppointmentTest {
     assertThat(casework.home().view(ivo).orElseThrow().tasks().dated())
         .noneMatch(row -> row.stepName().equals("Reply to a written request"));
     assertRefused(execute(ivo, reply), "not waiting for a reply");
+  }
+
+  @Test
+  void a_reviewer_is_told_of_the_appointment_with_or_without_an_account() {
+    demo.setEmail(MANAGER, REVIEWER.person(), "Miriam Aldous", "miriam-aldous@example.org");
+    removeReviewer();
+    long una = addCandidateWithinBudget("una@example.org");
+    commission(
+        MANAGER,
+        new AppointReviewer(
+            REVIEW, una, Optional.empty(), Optional.of("Available now."), Map.of(), false));
+    commission(MANAGER, appoint(addCandidate("Miriam Aldous", "miriam-aldous@example.org", 100)));
+
+    List<RenderedMail> sent = mail();
+    assertThat(sent)
+        .filteredOn(mail -> mail.address().equals("una@example.org"))
+        .singleElement()
+        .satisfies(
+            mail -> {
+              assertThat(mail.subject()).startsWith("You have been appointed to a review");
+              assertThat(mail.joinPath()).isPresent();
+            });
+    assertThat(sent)
+        .filteredOn(mail -> mail.person().equals(REVIEWER.person()))
+        .flatMap(RenderedMail::items)
+        .extracting(MailItem::subject)
+        .contains("You have been appointed to a review (" + reference + ")");
+    assertThat(sent.toString()).doesNotContain("Available now", "£");
+  }
+
+  private List<RenderedMail> mail() {
+    demo.advance(Duration.ofMinutes(10));
+    return demo.mail(MK);
+  }
+
+  private List<RenderedMail.Invitation.Kind> calendarOfReviewer() {
+    return mail().stream()
+        .filter(mail -> mail.person().equals(REVIEWER.person()))
+        .flatMap(mail -> mail.invitation().stream())
+        .map(RenderedMail.Invitation::kind)
+        .toList();
+  }
+
+  @Test
+  void an_item_about_the_review_invites_its_reviewer_to_that_item_until_they_are_replaced() {
+    demo.setEmail(MANAGER, REVIEWER.person(), "Miriam Aldous", "miriam-aldous@example.org");
+    String other = reviewWithoutCandidates();
+    var start = new AtInstant(START.plus(Duration.ofDays(7)));
+    String meeting = demo.book(MANAGER, GROUP, start, terms(other));
+    assertThat(calendarOfReviewer()).isEmpty();
+
+    demo.atMeeting(MANAGER, GROUP, meeting, terms(reference));
+    assertThat(calendarOfReviewer()).containsExactly(RenderedMail.Invitation.Kind.INVITED);
+    var reply = new ScheduleCommand.AnswerInvitation(REVIEWER.person(), true, Optional.empty());
+    MeetingView seen = demo.atMeeting(REVIEWER, GROUP, meeting, reply);
+    assertThat(seen.cases().values())
+        .extracting(MeetingView.CaseLabel::reference)
+        .containsExactly(reference);
+
+    var target = new PackTarget.OfMeeting(GROUP, meeting);
+    done(demo.packs.send(MANAGER, target, new PackCommand.SendPack(Map.of()), NOW));
+    demo.packPdfs.run("node", true);
+    assertThat(mail())
+        .filteredOn(mail -> mail.person().equals(REVIEWER.person()))
+        .extracting(RenderedMail::subject)
+        .anyMatch(subject -> subject.startsWith("Papers ready"));
+    assertThat(pack(MANAGER, target)).contains(other);
+    assertThat(pack(REVIEWER, target))
+        .contains(reference)
+        .doesNotContain(other, "Howard Teale", "lower quote", "Legal advice", "£");
+
+    removeReviewer();
+    assertThat(calendarOfReviewer()).containsExactly(RenderedMail.Invitation.Kind.REMOVED);
+  }
+
+  private static AgendaCommand.ListItem terms(String ofCase) {
+    return new AgendaCommand.ListItem(ofCase, REVIEW, "terms-of-reference");
+  }
+
+  private String pack(TenantUser reader, PackTarget target) {
+    PackView pack = demo.packs.view(reader, target, 1).orElseThrow();
+    return pack.cover() + " " + pack.parts();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"terms-of-reference,true", "best-value,false", "overspend-escalated,false"})
+  void the_reviewer_has_no_part_in_an_item_on_quotes_or_costs(String step, boolean takesPart) {
+    String id = demo.view(MANAGER, reference).id();
+    LoadedCase loaded = demo.read(MANAGER, request -> request.load(id));
+    var roles =
+        new ReviewRoles(loaded.caseFile(), loaded.assessment().review(REVIEW).orElseThrow());
+    assertThat(
+            roles.invitedTo(step, new AtInstant(demo.clock.instant())).contains(REVIEWER.person()))
+        .isEqualTo(takesPart);
+    assertThat(
+            AccessEngine.visibility(loaded.caseFile(), loaded.assessment(), REVIEWER.person())
+                .considers(REVIEW, step))
+        .isEqualTo(takesPart);
+    assertThat(
+            AccessEngine.visibility(loaded.caseFile(), loaded.assessment(), MANAGER.person())
+                .considers(REVIEW, step))
+        .isTrue();
   }
 
   @Test

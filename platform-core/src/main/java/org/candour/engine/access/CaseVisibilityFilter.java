@@ -16,6 +16,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.actions.ActionOwners;
@@ -294,9 +295,15 @@ public record CaseVisibilityFilter(
 
   /**
    * Whether the person takes part in an agenda item: as a full reader, or by receiving its report.
+   * A reviewer takes no part in one about the quotes or the costs.
    */
   public boolean considers(String review, String step) {
     CaseReader reader = reader();
+    if (now.stepDefinition(review, step).filter(Step::concernsCosts).isPresent()
+        && reader.isReviewer(review)) {
+      return false;
+    }
+
     return reader.reads(review)
         || now.review(review)
             .flatMap(

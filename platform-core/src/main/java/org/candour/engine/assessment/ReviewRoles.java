@@ -2,12 +2,14 @@ package org.candour.engine.assessment;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.validation.Authority;
 
@@ -65,6 +67,23 @@ public record ReviewRoles(CaseFile caseFile, ReviewStatus review) {
    */
   public boolean admits(Owner owner, PersonId person, Authority authority) {
     return !(owner instanceof Owner.HolderOf holder) || holds(holder.post(), person, authority);
+  }
+
+  /**
+   * Returns the reviewers who are invited when a meeting takes a step: those who were named and are
+   * in post at that time. None is invited to a step about the quotes or the costs.
+   */
+  public List<PersonId> invitedTo(String step, EventTime meeting) {
+    if (review.type().step(step).filter(found -> !found.concernsCosts()).isEmpty()
+        || review.ended().filter(ended -> ended.when().day().isBefore(meeting.day())).isPresent()) {
+      return List.of();
+    }
+    return Commission.in(caseFile.journal(), review.review()).engagements().stream()
+        .flatMap(
+            engagement -> caseFile.appointments().to(engagement.holding(), meeting.day()).stream())
+        .filter(appointment -> appointment.isActiveAt(meeting.last()))
+        .map(Appointment::person)
+        .toList();
   }
 
   /** Returns whether the person is this review's reviewer. */

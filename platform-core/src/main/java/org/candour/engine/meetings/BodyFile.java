@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -102,6 +103,7 @@ public record BodyFile(
    * @param excludedAt who had a conflict of interest at an instant, and so stood aside
    * @param mustDeclare whether a person has yet to make the case's declarations
    * @param leftAgenda whether an item is no longer for a meeting that starts at that time
+   * @param reviewers the reviewers whom an item invites to a meeting that starts at that time
    */
   public record CaseSummary(
       Facts facts,
@@ -109,7 +111,8 @@ public record BodyFile(
       Map<String, String> types,
       Function<Instant, Set<PersonId>> excludedAt,
       Predicate<PersonId> mustDeclare,
-      BiPredicate<ItemListed, EventTime> leftAgenda) {
+      BiPredicate<ItemListed, EventTime> leftAgenda,
+      BiFunction<MeetingStatus.ItemStanding, EventTime, List<PersonId>> reviewers) {
     public CaseSummary {
       versions = Map.copyOf(versions);
       types = Map.copyOf(types);
@@ -120,12 +123,20 @@ public record BodyFile(
     }
 
     private CaseSummary withConflictsToday() {
-      return new CaseSummary(facts, versions, types, any -> excluded(), mustDeclare, leftAgenda);
+      return new CaseSummary(
+          facts, versions, types, any -> excluded(), mustDeclare, leftAgenda, reviewers);
     }
 
     /** Creates a summary without review types. */
     public CaseSummary(Facts facts, Map<String, Integer> versions) {
-      this(facts, versions, Map.of(), any -> Set.of(), person -> false, (item, starts) -> false);
+      this(
+          facts,
+          versions,
+          Map.of(),
+          any -> Set.of(),
+          person -> false,
+          (item, starts) -> false,
+          (item, starts) -> List.of());
     }
 
     /** Returns the summary of a case for which no data is available. */

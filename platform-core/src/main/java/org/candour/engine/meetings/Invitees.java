@@ -27,9 +27,9 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * The people expected at a meeting, with their replies: the body's members and anyone invited to an
- * item. The holder of a conditional seat is expected only once a case that has that seat is on the
- * agenda.
+ * The people expected at a meeting, with their replies: the body's members, anyone invited to an
+ * item, and the reviewer of a review that is on the agenda. The holder of a conditional seat is
+ * expected only once a case that has that seat is on the agenda.
  */
 public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
 
@@ -119,7 +119,7 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
       }
     }
     meeting.items().stream()
-        .flatMap(item -> item.invited().stream())
+        .flatMap(item -> Stream.concat(item.invited().stream(), reviewers(item)))
         .filter(people::add)
         .forEach(
             person ->
@@ -127,6 +127,14 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
                     new Invitee(
                         person, List.of(), Optional.ofNullable(replies.get(person)), List.of())));
     return all;
+  }
+
+  private Stream<PersonId> reviewers(MeetingStatus.ItemStanding item) {
+    return Stream.ofNullable(bodyFile.cases().get(item.caseId()))
+        .flatMap(
+            summary ->
+                summary.reviewers().apply(item, meeting.startsAt()).stream()
+                    .filter(person -> !summary.excluded().contains(person)));
   }
 
   private SeatResolver seating(Framework framework, Body body, Predicate<Holding> condition) {

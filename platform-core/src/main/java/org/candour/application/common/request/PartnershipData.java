@@ -41,6 +41,7 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.MeetingReader;
@@ -369,7 +370,14 @@ public final class PartnershipData {
         at -> AccessRecord.of(file.caseFile().journal().asOf(at)).excluded().keySet(),
         person -> AccessEngine.mustDeclare(file.caseFile(), assessment, person),
         (item, starts) ->
-            assessment.leftAgenda(item.review(), item.item(), starts, file.caseFile().journal()));
+            assessment.leftAgenda(item.review(), item.item(), starts, file.caseFile().journal()),
+        (item, starts) ->
+            assessment
+                .review(item.review())
+                .map(
+                    review ->
+                        new ReviewRoles(file.caseFile(), review).invitedTo(item.step(), starts))
+                .orElse(List.of()));
   }
 
   /** Returns the people who have an email address. */

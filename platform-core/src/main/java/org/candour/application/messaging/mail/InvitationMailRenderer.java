@@ -2,6 +2,7 @@ package org.candour.application.messaging.mail;
 
 import java.util.List;
 import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.InvitedPerson;
@@ -20,7 +21,7 @@ record InvitationMailRenderer(MailEnqueuer context, Framework framework, MailSen
     boolean reminder = InvitationLinkIssuer.isReminder(row);
     List<MailItem> requests = new InviteeRequests(context, invitee).render(sender, reminder);
     if (requests.isEmpty() && !reminder) {
-      return List.of(accountSetup(link));
+      return List.of(accountSetup(link, isAppointedToReview(invitee)));
     }
     String joining =
         "We use Candour to share information securely. The link sets up your account first, which takes about 5 minutes. It works until "
@@ -31,13 +32,28 @@ record InvitationMailRenderer(MailEnqueuer context, Framework framework, MailSen
     return requests.stream().map(request -> request.withOpening(joining)).toList();
   }
 
-  private MailItem accountSetup(IssuedInvitationLink link) {
+  private boolean isAppointedToReview(InvitedPerson invitee) {
+    return context.data().appointments().reserved().stream()
+        .filter(appointment -> appointment.person().equals(invitee.person()))
+        .anyMatch(
+            appointment ->
+                appointment.holding() instanceof HoldsReviewRole
+                    && appointment.isActiveAt(context.now()));
+  }
+
+  private MailItem accountSetup(IssuedInvitationLink link, boolean reviewer) {
     return MailItem.of(
         MailKind.INVITED,
-        "Set up your account with " + framework.name(),
-        "We have invited you to Candour, which "
-            + framework.name()
-            + " uses to request and share information securely for safeguarding reviews.",
+        reviewer
+            ? "You have been appointed to a review for " + framework.name()
+            : "Set up your account with " + framework.name(),
+        reviewer
+            ? "You have been appointed to lead a review for "
+                + framework.name()
+                + ". You will read its papers and attach your report in Candour, which the partnership uses to share information securely."
+            : "We have invited you to Candour, which "
+                + framework.name()
+                + " uses to request and share information securely for safeguarding reviews.",
         MailItem.Link.to(
             "Set up your account by " + MailDates.full(LondonTime.dayOf(link.until()))),
         "The link is for you only. If you are interrupted, open it again.",

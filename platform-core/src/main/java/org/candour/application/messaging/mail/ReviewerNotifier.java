@@ -61,11 +61,11 @@ public final class ReviewerNotifier {
     }
     return Optional.of(
         entry.event() instanceof CommissionEvent.ReviewerAppointed
-            ? item(
-                "You have been appointed to a review",
+            ? MailItem.of(
+                MailKind.YOURS,
+                "You have been appointed to a review (" + reference + ")",
                 "You have been appointed to lead a review, and can now read its papers.",
-                "Open your review",
-                reference)
+                MailItem.Link.to("Open your review", "cases", reference))
             : item(
                 "The reviewer has replied",
                 "The reviewer has replied to your written request.",

@@ -12,6 +12,7 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.messaging.mail.MailService;
 import org.candour.domain.journal.CommissionEvent;
 
 /** Commands and queries on the reviewers and costs of a case's reviews. */
@@ -37,13 +38,24 @@ public record CommissionService(CommandRunner runner, QueryRunner queries) {
 
   public Outcome<CommissionView> execute(
       TenantUser user, String reference, CommissionCommand command, CommandOptions options) {
-    return runner.onCase(
-        user,
-        reference,
-        command,
-        options,
-        (context, opened) -> handle(context, opened, command),
-        () -> view(user, reference));
+    Outcome<CommissionView> outcome =
+        runner.onCase(
+            user,
+            reference,
+            command,
+            options,
+            (context, opened) -> handle(context, opened, command),
+            () -> view(user, reference));
+    if (outcome instanceof Outcome.Done && changesReviewer(command)) {
+      new MailService(runner, queries).updateInvitations(user.partnership());
+    }
+    return outcome;
+  }
+
+  private static boolean changesReviewer(CommissionCommand command) {
+    return command instanceof CommissionCommand.AppointReviewer
+        || command instanceof CommissionCommand.InviteReviewer
+        || command instanceof CommissionCommand.RemoveReviewer;
   }
 
   private static CommissionView handle(
