@@ -605,6 +605,10 @@ components:
             - colleague-proposed
             - return-proposal-answered
             - return-restricted
+            - agency-question-asked
+            - agency-question-chased
+            - agency-question-replied
+            - agency-question-withdrawn
             - invitee-joined
             - case-linked
             - case-unlinked

@@ -54,6 +54,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReturnEvent;
@@ -231,6 +232,10 @@ class CaseEntryDescriptionsTest {
       130 Copied from another record: a conflict of interest for Mo Field | Both records name the same person.
       131 Protection lifted | It concerns a conflict of interest for Mo Field.
       132 Reviews joined | “another review” keeps the referral date and the decision of “another review”.
+      133 Question put to an agency | Northshire Police to reply by 8 April 2026.
+      134 Agency reminded of a question | Northshire Police: the question in entry 4.
+      135 Reply to a question received | Northshire Police: the question in entry 4.
+      136 Question withdrawn | Northshire Police: the question in entry 4.
       """;
 
   private static List<JournalEvent> events() {
@@ -429,7 +434,17 @@ class CaseEntryDescriptionsTest {
             ProtectionEvent.Ground.SAME_PERSON),
         new ProtectionEvent.ProtectionReviewed(
             ProtectionKey.conflict(MO), ProtectionEvent.Decision.LIFT, Map.of()),
-        new ReviewEvent.ReviewContinued("review-2", "review-1", Optional.of("full")));
+        new ReviewEvent.ReviewContinued("review-2", "review-1", Optional.of("full")),
+        new QuestionEvent.QuestionAsked(
+            "review-1",
+            "returns",
+            "police",
+            LocalDate.of(2026, 4, 8),
+            QuestionEvent.Cause.PERSON,
+            Map.of()),
+        new QuestionEvent.QuestionChased("review-1", "returns", "police", 4),
+        new QuestionEvent.QuestionReplied("review-1", "returns", "police", 4, Set.of(), Map.of()),
+        new QuestionEvent.QuestionWithdrawn("review-1", "returns", "police", 4));
   }
 
   private static Sitting sitting() {

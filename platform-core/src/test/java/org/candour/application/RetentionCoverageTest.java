@@ -36,7 +36,7 @@ class RetentionCoverageTest {
       DisagreementSettled EndorsementGiven DeadlineExtended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
       ReferralAdded PersonReferred FactsReferred ProtectionReviewed
-      SubjectRecorded ReviewEndedEarly DelayStarted DelayReviewed
+      QuestionAsked QuestionReplied SubjectRecorded ReviewEndedEarly DelayStarted DelayReviewed
       ReturnClosed ReturnUploaded MoreTimeRequested ColleagueProposed ReturnProposalAnswered
       ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised

@@ -48,6 +48,7 @@ public sealed interface JournalEvent
         ProtectionEvent,
         PublicationEvent,
         PublicReferralEvent,
+        QuestionEvent,
         ReportEvent,
         RestoreEvent,
         RetentionEvent,

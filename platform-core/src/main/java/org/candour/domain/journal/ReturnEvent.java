@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 
@@ -78,6 +79,13 @@ public sealed interface ReturnEvent extends StepEvent {
     public ReturnRestricted {
       questions = Set.copyOf(questions);
       files = Set.copyOf(files);
+    }
+
+    /** Returns those of its questions that the return itself asks, as opposed to later replies. */
+    public Set<String> ownQuestions() {
+      return questions.stream()
+          .filter(key -> !QuestionEvent.QuestionReplied.isTextKey(key))
+          .collect(Collectors.toSet());
     }
   }
 

@@ -16,6 +16,7 @@ import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
@@ -154,6 +155,11 @@ final class AnswerRedactor {
     return shared;
   }
 
+  /** Whether a paper that is restricted to others keeps the answers of a step from this person. */
+  boolean hides(ReviewStepKey step) {
+    return hidden.contains(step);
+  }
+
   /** Returns every paper of the case, with whether this person may see it. */
   List<PaperStatus> papers() {
     return List.copyOf(papers);
@@ -263,7 +269,9 @@ final class AnswerRedactor {
   }
 
   private static boolean isOfReturn(JournalEvent event) {
-    return (event instanceof StepDone || event instanceof FileAttached)
+    return (event instanceof StepDone
+            || event instanceof FileAttached
+            || event instanceof QuestionEvent.QuestionReplied)
         && agencyOf(event).isPresent();
   }
 
@@ -298,10 +306,17 @@ final class AnswerRedactor {
         && file.of()
             .flatMap(key -> assessment.step(key.review(), key.step()))
             .filter(step -> !step.byAgency().containsKey(file.agency().get()))
-            .isPresent();
+            .isPresent()
+        && caseFile
+            .journal()
+            .active(QuestionEvent.QuestionReplied.class)
+            .noneMatch(reply -> reply.files().contains(entry.sequence()));
   }
 
   private boolean isHidden(JournalEvent event) {
+    if (event instanceof QuestionEvent question) {
+      return hides(question.returnKey());
+    }
     if (event instanceof FurtherReferralEvent.ReferralAdded added) {
       return hidden.contains(new ReviewStepKey(added.review(), Paper.REFERRAL));
     }
@@ -348,6 +363,9 @@ final class AnswerRedactor {
   }
 
   private static Optional<String> agencyOf(JournalEvent event) {
+    if (event instanceof QuestionEvent question) {
+      return Optional.of(question.agency());
+    }
     return event instanceof FileAttached file ? file.agency() : PaperSource.agencyOf(event);
   }
 }

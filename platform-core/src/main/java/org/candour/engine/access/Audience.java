@@ -25,7 +25,7 @@ public enum Audience {
   CONTACT,
   /** Full readers, and each agency that the entry names, which does not learn of the others. */
   AGENCY,
-  /** Full readers and the step's owner; for a return, the agency that sent it. */
+  /** Full readers and the step's owner; for a return or a question about it, that agency. */
   TASK,
   /** Full readers and the people recorded as present when it was decided. */
   DELIBERATION,

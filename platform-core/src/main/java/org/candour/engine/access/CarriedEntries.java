@@ -10,6 +10,7 @@ import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Step;
@@ -92,6 +93,9 @@ record CarriedEntries(Set<String> reviews, Set<ReviewStepKey> returns, Set<Long>
 
   /** Returns the step of what an agency sent. Chasing it and asking for time are not part of it. */
   private static Optional<ReviewStepKey> returnOf(JournalEvent event) {
+    if (event instanceof QuestionEvent question) {
+      return Optional.of(question.returnKey());
+    }
     if (event instanceof FileAttached file) {
       return file.agency().flatMap(agency -> file.of());
     }

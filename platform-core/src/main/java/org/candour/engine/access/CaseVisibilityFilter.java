@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
@@ -209,6 +210,15 @@ public record CaseVisibilityFilter(
   /** Whether the person may see and record contact with the family and practitioners. */
   public boolean handlesContacts() {
     return reader().handlesContacts();
+  }
+
+  /** Returns a test of whether the person reads what agencies send in a step, unless restricted. */
+  public Predicate<ReviewStepKey> readsReturns() {
+    CaseReader reader = reader();
+    AnswerRedactor redactor = new AnswerRedactor(caseFile, now, reader);
+    return step ->
+        (reader.reads(step.review()) || reader.carried().returns().contains(step))
+            && !redactor.hides(step);
   }
 
   /** Whether the person is a full reader of a review. They may still have to make declarations. */

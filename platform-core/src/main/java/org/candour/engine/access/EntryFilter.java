@@ -32,6 +32,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
@@ -228,6 +229,9 @@ final class EntryFilter {
     if (event instanceof CommentEvent comment) {
       return comment.review();
     }
+    if (event instanceof QuestionEvent question) {
+      return question.review();
+    }
     if (event instanceof PublicationEvent publication) {
       return publication.review();
     }
@@ -283,12 +287,19 @@ final class EntryFilter {
   }
 
   private boolean isShared(JournalEvent event) {
+    if (event instanceof QuestionEvent question) {
+      // An agency that is shown the others' returns is not shown their questions.
+      return shared.contains(question.returnKey()) && !reader.isAskedForReturn();
+    }
     return PaperSource.stepOf(event)
         .filter(step -> shared.contains(new ReviewStepKey(reviewOf(event), step)))
         .isPresent();
   }
 
   private boolean isOwnTask(JournalEvent event) {
+    if (event instanceof QuestionEvent question) {
+      return reader.represents(question.agency());
+    }
     if (event instanceof StepDone done && done.agency().isPresent()) {
       return reader.represents(done.agency().get());
     }

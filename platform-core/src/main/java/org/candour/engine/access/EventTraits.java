@@ -74,6 +74,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -258,6 +259,10 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(PublicationEvent.ReleaseReturned.class, REVIEW, RELEASED, MAY_QUOTE);
     row(PublicationEvent.ReleaseSubmitted.class, REVIEW, RELEASED, MAY_QUOTE);
     row(PublicationEvent.ReleaseWithdrawn.class, REVIEW, RELEASED, MAY_QUOTE);
+    row(QuestionEvent.QuestionAsked.class, TASK, CONFINED, MAY_QUOTE);
+    row(QuestionEvent.QuestionChased.class, TASK, NO_TEXT, ORIGINAL);
+    row(QuestionEvent.QuestionReplied.class, TASK, CONFINED, ORIGINAL);
+    row(QuestionEvent.QuestionWithdrawn.class, TASK, NO_TEXT, ORIGINAL);
     row(ReportEvent.ReportFiguresFrozen.class, REVIEW, RELEASED, MAY_QUOTE);
     row(ReportEvent.ReportRedirected.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
     row(ReportEvent.ReportReturned.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);

@@ -7,6 +7,7 @@ import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.Provenance;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.DecisionOption;
@@ -87,6 +88,9 @@ public record PaperSource(
   static Optional<String> agencyOf(JournalEvent event) {
     if (event instanceof StepDone done) {
       return done.agency();
+    }
+    if (event instanceof QuestionEvent.QuestionReplied reply) {
+      return Optional.of(reply.agency());
     }
     return event instanceof ReviewOpened opened ? Optional.of(opened.agency()) : Optional.empty();
   }

@@ -76,6 +76,13 @@ public record AgencyReturn(ReviewStatus review, StepStatus step, String agency) 
         .findFirst();
   }
 
+  /** Whether the agency has been asked for a case's return, and so can be asked about it. */
+  public boolean takesQuestions() {
+    return !review.type().isMatter()
+        && review.type().asksForReturn(step.step())
+        && status() != Status.NOT_REQUESTED;
+  }
+
   /** Returns the name of the response that was chosen for a duty. */
   public static String responseLabel(Step.Obligation step, Optional<String> answer) {
     return answer

@@ -23,6 +23,7 @@ import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
@@ -91,6 +92,8 @@ final class CaseEventValidator {
       AgencyEventValidator.validate(agencyEvent, context, result);
     } else if (event instanceof ReturnEvent returnEvent) {
       new ReturnEventValidator(context, result).validate(returnEvent);
+    } else if (event instanceof QuestionEvent question) {
+      new QuestionValidator(context, result).validate(question);
     } else if (event instanceof ProgressEvent progressEvent) {
       ProgressEventValidator.validate(progressEvent, context, caseFile, result);
     } else if (event instanceof DecisionEvent decisionEvent) {

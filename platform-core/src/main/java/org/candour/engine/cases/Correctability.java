@@ -27,6 +27,7 @@ import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReturnEvent;
@@ -107,6 +108,7 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           ProgressEvent.DecisionUnscheduled.class,
           ProgressEvent.DecisionScheduled.class,
           ProgressEvent.StepDone.class,
+          QuestionEvent.QuestionReplied.class,
           ReturnEvent.ColleagueProposed.class,
           ReturnEvent.MoreTimeRequested.class,
           ReturnEvent.ReturnClosed.class,
@@ -169,7 +171,9 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           Reason.integrity("field", "A further referral is kept as it was sent.")
               .withRemedy("Change the case details or the family, or add a note."));
     }
-    if ((event instanceof ReturnEvent || event instanceof DelayEvent)
+    if ((event instanceof ReturnEvent
+            || event instanceof QuestionEvent.QuestionReplied
+            || event instanceof DelayEvent)
         && !field.equals(Corrected.WITHDRAWN)) {
       return Optional.of(
           Reason.integrity("field", "This entry cannot be changed in the history.")

@@ -1,18 +1,22 @@
 package org.candour.engine.cases;
 
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.ReturnEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.UploadedReturn;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
@@ -26,11 +30,13 @@ record ReturnEventValidator(CaseContext context, ValidationResult result) {
     if (!hasAuthority(event)) {
       return;
     }
-    if (found.isEmpty()) {
+    if (event instanceof ReturnEvent.ReturnRestricted restricted
+        && (found.isPresent() || !replies(restricted).isEmpty())) {
+      validateRestriction(restricted, found);
+    } else if (found.isEmpty()) {
       result.addViolation(
           Reason.integrity("agency", "That agency has not been asked for this return."));
-    } else if (event instanceof ReturnEvent.ReturnRestricted restricted) {
-      validateRestriction(restricted, found.get());
+
     } else if (event instanceof ReturnEvent.ReturnUploaded uploaded) {
       validateUpload(uploaded, found.get());
     } else if (!found.get().status().isOwed()) {
@@ -141,18 +147,39 @@ record ReturnEventValidator(CaseContext context, ValidationResult result) {
     }
   }
 
-  private void validateRestriction(ReturnEvent.ReturnRestricted restricted, AgencyReturn of) {
-    if (!of.restrictableQuestions().stream()
-        .map(Field::id)
-        .toList()
-        .containsAll(restricted.questions())) {
+  /** A reply can still be restricted after a policy move has removed its return's step. */
+  private void validateRestriction(
+      ReturnEvent.ReturnRestricted restricted, Optional<AgencyReturn> of) {
+    Set<String> questions = new HashSet<>();
+    Set<Long> files = new HashSet<>(of.map(this::filesOf).orElse(List.of()));
+    of.ifPresent(
+        found -> found.restrictableQuestions().forEach(field -> questions.add(field.id())));
+    for (AgencyQuestion reply : replies(restricted)) {
+      questions.add(reply.replyKey());
+      files.addAll(reply.replyFiles());
+      RestrictedContent.on(reply, context.caseFile().journal())
+          .ifPresent(
+              earlier -> {
+                questions.addAll(earlier.questions());
+                files.addAll(earlier.files());
+              });
+    }
+    if (!questions.containsAll(restricted.questions())) {
       result.addViolation(
           Reason.input("questions", "Select only answers that can be restricted in this return."));
     }
-    if (!filesOf(of).containsAll(restricted.files())) {
+    if (!files.containsAll(restricted.files())) {
       result.addViolation(
           Reason.input("files", "Select only files that are attached to this return."));
     }
+  }
+
+  private List<AgencyQuestion> replies(ReturnEvent event) {
+    return AgencyQuestion.in(context.caseFile().journal(), context.assessment()).stream()
+        .filter(
+            question ->
+                question.isAbout(new ReviewStepKey(event.review(), event.step()), event.agency()))
+        .toList();
   }
 
   private void validateUpload(ReturnEvent.ReturnUploaded uploaded, AgencyReturn of) {

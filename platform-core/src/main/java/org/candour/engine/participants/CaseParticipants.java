@@ -25,6 +25,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.EscalationPosition;
@@ -160,6 +161,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     return Stream.of(
             referred,
             named,
+            questioned(review, framework),
             sits,
             reviewer,
             chairs(review, events, framework),
@@ -167,6 +169,16 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
             owners(review, events, framework),
             keepers(review, framework))
         .flatMap(Function.identity());
+  }
+
+  /** An agency that knew nothing has left the case, and a question brings it back. */
+  private Stream<Involvement> questioned(ReviewStatus review, Framework framework) {
+    return AgencyQuestion.in(caseFile.journal(), whole).stream()
+        .filter(question -> question.asked().review().equals(review.review()))
+        .filter(question -> question.status() != AgencyQuestion.Status.WITHDRAWN)
+        .map(AgencyQuestion::agency)
+        .distinct()
+        .map(id -> agency(id, "been asked a question", InvolvementKind.STEP, review, framework));
   }
 
   /** Returns the agencies that answered that they are involved, which need not be named too. */

@@ -29,9 +29,11 @@ import org.candour.domain.journal.ProtectionEvent.CopiedFile;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.QuotedWords;
 import org.candour.domain.journal.ProtectionKey;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Verdict;
+import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -221,6 +223,18 @@ public final class RestrictedContent {
         .reduce((earlier, later) -> later);
   }
 
+  /**
+   * The same for the return that a question is about, whose step the policy may since have lost.
+   */
+  public static Optional<ReturnEvent.ReturnRestricted> on(
+      AgencyQuestion question, Journal journal) {
+    return latest(journal).stream()
+        .filter(
+            found ->
+                question.isAbout(new ReviewStepKey(found.review(), found.step()), found.agency()))
+        .findFirst();
+  }
+
   static Collection<ReturnEvent.ReturnRestricted> latest(List<JournalEntry> journal) {
     if (journal.stream()
         .noneMatch(entry -> entry.event() instanceof ReturnEvent.ReturnRestricted)) {
@@ -238,8 +252,8 @@ public final class RestrictedContent {
   static Set<Long> filesOf(ReturnEvent.ReturnRestricted restriction, List<JournalEntry> journal) {
     Set<Long> files = new HashSet<>(restriction.files());
     for (JournalEntry entry : journal) {
-      if (!restriction.questions().isEmpty()
-          && entry.event() instanceof ReturnEvent.ReturnUploaded upload
+      if (entry.event() instanceof ReturnEvent.ReturnUploaded upload
+          && !restriction.ownQuestions().isEmpty()
           && ReviewStepKey.from(upload).equals(ReviewStepKey.from(restriction))
           && upload.agency().equals(restriction.agency())) {
         files.add(upload.file());
@@ -278,8 +292,14 @@ public final class RestrictedContent {
       return restriction.equals(known.get(corrected.sequence()))
           && restriction.questions().contains(corrected.field());
     }
-    return !restriction.questions().isEmpty()
-        && event instanceof ProgressEvent.StepDone done
+    if (event instanceof QuestionEvent.QuestionReplied reply) {
+      return reply.agency().equals(restriction.agency())
+          && restriction
+              .questions()
+              .contains(QuestionEvent.QuestionReplied.textKey(reply.question()));
+    }
+    return event instanceof ProgressEvent.StepDone done
+        && !restriction.ownQuestions().isEmpty()
         && done.review().equals(restriction.review())
         && done.step().equals(restriction.step())
         && done.agency().equals(Optional.of(restriction.agency()));

@@ -36,7 +36,7 @@ public record RestrictedFile(String agency, Set<Value> hashes) {
       }
       Set<Long> uploads = new HashSet<>(RestrictedContent.filesOf(restriction, journal));
       uploads.removeAll(restriction.files());
-      for (String question : uploads.isEmpty() ? Set.<String>of() : restriction.questions()) {
+      for (String question : uploads.isEmpty() ? Set.<String>of() : restriction.ownQuestions()) {
         files.put(
             ProtectionKey.restrictedAnswer(restriction, question),
             of(restriction, uploads, journal));

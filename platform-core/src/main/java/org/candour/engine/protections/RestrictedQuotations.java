@@ -17,10 +17,12 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProtectionEvent.AnswerKey;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.QuotedWords;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.matching.ApparentText;
 import org.candour.engine.matching.WordIndex;
@@ -264,10 +266,18 @@ final class RestrictedQuotations {
 
   /** Returns the agency whose return holds an answer. */
   private Optional<String> agencyOf(AnswerKey answer) {
-    return journal.find(original(answer).place()).map(KnownEntry::event).orElse(null)
-            instanceof ProgressEvent.StepDone done
-        ? done.agency()
-        : Optional.empty();
+    return journal
+        .find(original(answer).place())
+        .map(KnownEntry::event)
+        .flatMap(RestrictedQuotations::senderOf);
+  }
+
+  /** A reply to a question is as much an agency's own account as its return is. */
+  private static Optional<String> senderOf(JournalEvent event) {
+    if (event instanceof QuestionEvent.QuestionReplied reply) {
+      return Optional.of(reply.agency());
+    }
+    return event instanceof ProgressEvent.StepDone done ? done.agency() : Optional.empty();
   }
 
   /** A return, or a referral that came first, says what its author knew independently. */
@@ -281,7 +291,7 @@ final class RestrictedQuotations {
                 ((event instanceof ReviewEvent.ReviewOpened
                             || event instanceof FurtherReferralEvent)
                         && place < referredBefore)
-                    || (event instanceof ProgressEvent.StepDone done && done.agency().isPresent()))
+                    || senderOf(event).isPresent())
         .isPresent();
   }
 

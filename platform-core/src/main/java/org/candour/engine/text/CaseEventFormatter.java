@@ -21,6 +21,7 @@ import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent.HoldLifted;
 import org.candour.domain.journal.RetentionEvent.HoldPlaced;
@@ -40,6 +41,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof ReturnEvent returnEvent) {
       return new ReturnEntryFormatter(names).text(returnEvent);
+    }
+    if (event instanceof QuestionEvent question) {
+      return new QuestionEntryFormatter(names).text(question);
     }
     if (event instanceof AgencyEvent agencyEvent) {
       return new AgencyEntryFormatter(names).text(agencyEvent);

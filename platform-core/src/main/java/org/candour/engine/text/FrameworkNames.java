@@ -24,6 +24,7 @@ import org.candour.domain.journal.PastStep;
 import org.candour.domain.journal.ProtectionEvent.ProtectionReviewed;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.PublishedFileKind;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -70,10 +71,15 @@ public final class FrameworkNames {
     if (id.startsWith(ReportEvent.ReportFiguresFrozen.QUOTATION)) {
       return "Text quoted in a table";
     }
+    if (QuestionEvent.QuestionReplied.isTextKey(id)) {
+      return "Reply";
+    }
     return switch (id) {
       case AgencyEvent.AgenciesAsked.WORDS -> "Message from the business unit";
       case AgencyEvent.AgenciesAsked.PERIOD_FROM -> "Start of the period to cover";
       case AgencyEvent.AgenciesAsked.PERIOD_TO -> "End of the period to cover";
+      case QuestionEvent.QuestionAsked.TEXT -> "Question";
+      case QuestionEvent.QuestionReplied.GIVEN_BY -> "Given by";
       case ReturnEvent.REASON -> "Reason";
       case ReturnEvent.ReturnUploaded.SENDER -> "Sent by";
       case ReturnEvent.ColleagueProposed.COLLEAGUE -> "Colleague’s name";

@@ -45,6 +45,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -327,6 +328,13 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(UNRELEASED, ReviewEvent.ReviewContinued.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(
+                  UNRELEASED,
+                  QuestionEvent.QuestionAsked.class,
+                  QuestionEvent.QuestionChased.class,
+                  QuestionEvent.QuestionReplied.class,
+                  QuestionEvent.QuestionWithdrawn.class)
+              .fallingBackTo(NoteEvent.CaseNoteAdded.class),
           addedIn(RELEASE_1_2, ReviewEvent.ReviewEndedEarly.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(

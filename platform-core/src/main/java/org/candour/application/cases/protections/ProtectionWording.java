@@ -137,6 +137,10 @@ record ProtectionWording(RequestContext request, CaseView view) {
   }
 
   private String question(ProtectionKey key, ReturnRestricted restriction) {
+    if (restriction.ownQuestions().stream()
+        .noneMatch(id -> ProtectionKey.restrictedAnswer(restriction, id).equals(key))) {
+      return agency(restriction) + "a reply to a question";
+    }
     return agency(restriction)
         + AgencyReturn.find(
                 view.assessment(), restriction.review(), restriction.step(), restriction.agency())

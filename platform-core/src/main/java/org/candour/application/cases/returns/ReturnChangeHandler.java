@@ -2,6 +2,7 @@ package org.candour.application.cases.returns;
 
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -31,6 +33,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.people.WorkEmailAddress;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.KnownEntry;
 
 /** Carries out one change to an agency's request within a transaction. */
@@ -49,7 +52,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
               restrict.review(),
               restrict.step(),
               restrict.agency(),
-              restrict.questions(),
+              withRestrictedReplies(restrict.questions()),
               restrict.files()));
     } else if (command instanceof ReturnChangeCommand.CloseReturn close) {
       append(
@@ -66,6 +69,16 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
       return Optional.of(changeContact((ReturnChangeCommand.ChangeReturnContact) command));
     }
     return Optional.empty();
+  }
+
+  /** A reply is restricted on its own page, so a change to the return leaves it as it is. */
+  private Set<String> withRestrictedReplies(Set<String> questions) {
+    Set<String> all = new HashSet<>(questions);
+    find().flatMap(of -> RestrictedContent.on(of, open().journal().entries())).stream()
+        .flatMap(earlier -> earlier.questions().stream())
+        .filter(QuestionEvent.QuestionReplied::isTextKey)
+        .forEach(all::add);
+    return all;
   }
 
   private static Map<String, Value> reason(String text) {

@@ -48,6 +48,7 @@ public sealed interface Command
         ProtectionCommand,
         PublicationCommand,
         PublicReferralCommand,
+        QuestionCommand,
         ReferralCommand,
         ReportCommand,
         RetentionCommand,

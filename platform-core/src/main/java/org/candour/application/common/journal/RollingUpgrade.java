@@ -23,6 +23,7 @@ import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.PublishedFileKind;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
@@ -48,6 +49,10 @@ public final class RollingUpgrade {
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
       Set.of(
           ReviewEvent.ReviewContinued.class,
+          QuestionEvent.QuestionAsked.class,
+          QuestionEvent.QuestionChased.class,
+          QuestionEvent.QuestionReplied.class,
+          QuestionEvent.QuestionWithdrawn.class,
           MeetingEvent.AgendaOrdered.class,
           MeetingEvent.MeetingModeChanged.class,
           ProtectionEvent.ProtectionCarried.class,

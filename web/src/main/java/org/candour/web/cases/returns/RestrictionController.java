@@ -94,7 +94,7 @@ public class RestrictionController extends AbstractReturnController {
     AgencyReturn of = find(view);
     Set<String> questions =
         RestrictedContent.on(of, Journal.of(view.history()))
-            .map(ReturnEvent.ReturnRestricted::questions)
+            .map(ReturnEvent.ReturnRestricted::ownQuestions)
             .orElse(Set.of());
     List<String> files =
         returns.filesOf(of).stream()

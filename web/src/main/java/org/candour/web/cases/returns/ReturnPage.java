@@ -170,7 +170,7 @@ public record ReturnPage(
   private static List<String> restricted(ReturnView view) {
     Set<String> ids =
         RestrictedContent.on(view.agencyReturn(), Journal.of(view.inCase().history()))
-            .map(ReturnEvent.ReturnRestricted::questions)
+            .map(ReturnEvent.ReturnRestricted::ownQuestions)
             .orElse(Set.of());
     return view.agencyReturn().restrictableQuestions().stream()
         .filter(field -> ids.contains(field.id()))

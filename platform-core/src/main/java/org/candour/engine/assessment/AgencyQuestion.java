@@ -1,0 +1,181 @@
+package org.candour.engine.assessment;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.QuestionEvent;
+import org.candour.domain.journal.QuestionEvent.QuestionAsked;
+import org.candour.domain.journal.QuestionEvent.QuestionChased;
+import org.candour.domain.journal.QuestionEvent.QuestionReplied;
+import org.candour.domain.journal.QuestionEvent.QuestionWithdrawn;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * A question to one agency about its return. Every page and response takes its status from here.
+ *
+ * @param entry the entry that asked it
+ * @param chased the day of the latest reminder that a person sent
+ */
+public record AgencyQuestion(
+    KnownEntry entry, Optional<KnownEntry> reply, Optional<LocalDate> chased, Status status) {
+  /** The status of a question, most urgent first. */
+  public enum Status {
+    LATE,
+    DUE,
+    REPLIED,
+    /** The case ended without a reply. One can still be sent. */
+    LAPSED,
+    WITHDRAWN;
+
+    public boolean isOwed() {
+      return this == LATE || this == DUE;
+    }
+  }
+
+  /** The refusal of a question or a reminder once its case {@linkplain #hasEnded has ended}. */
+  public static final Reason ENDED =
+      Reason.integrity("question", "This case has ended, so agencies cannot be asked for more.");
+
+  /** Orders by status, and then the earliest due date or the latest reply first. */
+  public static final Comparator<AgencyQuestion> MOST_URGENT =
+      Comparator.comparing(AgencyQuestion::status)
+          .thenComparing(question -> question.status().isOwed() ? question.dueOn() : LocalDate.MAX)
+          .thenComparingLong(question -> -question.reply().orElse(question.entry()).sequence());
+
+  /** Returns the questions in a journal, or in the part that a reader may see, oldest first. */
+  public static List<AgencyQuestion> in(Journal journal, Assessment assessment) {
+    if (journal.stream().noneMatch(entry -> entry.event() instanceof QuestionAsked)) {
+      return List.of();
+    }
+    List<KnownEntry> entries =
+        journal.asOf(assessment.knownAt()).activeEntries(QuestionEvent.class).toList();
+    SetAsideReviews setAside = SetAsideReviews.in(journal);
+    List<AgencyQuestion> questions = new ArrayList<>();
+    for (KnownEntry known : entries) {
+      if (known.event() instanceof QuestionAsked asked) {
+        boolean lapsed = hasEnded(assessment) || setAside.isMistake(asked.review());
+        boolean late = !assessment.about().isBefore(LondonTime.endOf(asked.dueOn()));
+        Status unanswered = late ? Status.LATE : Status.DUE;
+        questions.add(read(known, entries, lapsed ? Status.LAPSED : unanswered));
+      }
+    }
+    return questions;
+  }
+
+  public static Optional<AgencyQuestion> find(Journal journal, Assessment assessment, long id) {
+    return in(journal, assessment).stream().filter(question -> question.id() == id).findFirst();
+  }
+
+  /** Whether a case has ended, so that no question can be asked and none is waited for. */
+  public static boolean hasEnded(Assessment assessment) {
+    return assessment.closure().isPresent() || assessment.concluded();
+  }
+
+  private static AgencyQuestion read(
+      KnownEntry asked, List<KnownEntry> entries, Status unanswered) {
+    Optional<KnownEntry> reply = Optional.empty();
+    Optional<LocalDate> chased = Optional.empty();
+    Status status = unanswered;
+    for (KnownEntry known : entries) {
+      if (known.event() instanceof QuestionReplied replied
+          && replied.question() == asked.sequence()) {
+        reply = Optional.of(known);
+        status = Status.REPLIED;
+      } else if (known.event() instanceof QuestionChased chase
+          && chase.question() == asked.sequence()) {
+        chased = Optional.of(known.happened().day());
+      } else if (known.event() instanceof QuestionWithdrawn withdrawal
+          && withdrawal.question() == asked.sequence()) {
+        status = Status.WITHDRAWN;
+      }
+    }
+    return new AgencyQuestion(asked, reply, chased, status);
+  }
+
+  public long id() {
+    return entry.sequence();
+  }
+
+  public QuestionAsked asked() {
+    return (QuestionAsked) entry.event();
+  }
+
+  public String agency() {
+    return asked().agency();
+  }
+
+  public LocalDate dueOn() {
+    return asked().dueOn();
+  }
+
+  public QuestionEvent.Cause cause() {
+    return asked().cause();
+  }
+
+  public LocalDate askedOn() {
+    return entry.happened().day();
+  }
+
+  public Optional<LocalDate> repliedOn() {
+    return reply.map(known -> known.happened().day());
+  }
+
+  /** Whether a reply would be accepted. */
+  public boolean awaitsReply() {
+    return status.isOwed() || status == Status.LAPSED;
+  }
+
+  /** Returns the question's words; empty if they are withheld from the reader. */
+  public Optional<String> text() {
+    return textOf(entry, QuestionAsked.TEXT).or(this::standardText);
+  }
+
+  private Optional<String> standardText() {
+    return switch (cause()) {
+      case PERSON -> Optional.empty();
+      case DEFERRAL ->
+          Optional.of(
+              "The decision has been deferred. Do you have anything to add to your return?");
+      case CORRECTION ->
+          Optional.of(
+              "A name or date of birth has been corrected since your nil return. Please search your records again. Do you hold any information?");
+    };
+  }
+
+  /** Returns the reply's words; empty if there is none, or they are withheld from the reader. */
+  public Optional<String> replyText() {
+    return reply.flatMap(known -> textOf(known, replyKey()));
+  }
+
+  /** Returns who gave a reply that the business unit recorded. */
+  public Optional<String> replyGivenBy() {
+    return reply.flatMap(known -> textOf(known, QuestionReplied.GIVEN_BY));
+  }
+
+  /** Returns the sequence numbers of the entries that attached the reply's files. */
+  public Set<Long> replyFiles() {
+    return reply.map(known -> ((QuestionReplied) known.event()).files()).orElse(Set.of());
+  }
+
+  /** Returns the answer key of the reply, by which a restriction names it. */
+  public String replyKey() {
+    return QuestionReplied.textKey(id());
+  }
+
+  /** Whether it is about this agency's return in this step. */
+  public boolean isAbout(ReviewStepKey step, String agencyId) {
+    return asked().returnKey().equals(step) && agency().equals(agencyId);
+  }
+
+  private static Optional<String> textOf(KnownEntry known, String key) {
+    return Optional.ofNullable(known.event().answers().get(key)).map(Value::displayText);
+  }
+}

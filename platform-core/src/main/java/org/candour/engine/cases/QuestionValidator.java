@@ -1,0 +1,107 @@
+package org.candour.engine.cases;
+
+import java.util.Optional;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.QuestionEvent;
+import org.candour.domain.journal.QuestionEvent.QuestionAsked;
+import org.candour.domain.journal.QuestionEvent.QuestionChased;
+import org.candour.domain.journal.QuestionEvent.QuestionReplied;
+import org.candour.domain.journal.QuestionEvent.QuestionWithdrawn;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.AgencyQuestion;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.QuestionAskers;
+import org.candour.engine.validation.NarrativeCheck;
+import org.candour.engine.validation.ValidationResult;
+
+/** Validates asking an agency a question, and replying to, chasing or withdrawing one. */
+record QuestionValidator(CaseContext context, ValidationResult result) {
+  void validate(QuestionEvent event) {
+    if (event instanceof QuestionAsked asked) {
+      validateQuestion(asked);
+    } else if (event instanceof QuestionReplied replied) {
+      validateReply(replied);
+    } else if (event instanceof QuestionChased chased && requireAsker()) {
+      requireAwaited(event, chased.question())
+          .filter(question -> !question.status().isOwed())
+          .ifPresent(question -> result.addViolation(AgencyQuestion.ENDED));
+    } else if (event instanceof QuestionWithdrawn withdrawn && requireAsker()) {
+      requireAwaited(event, withdrawn.question());
+    }
+  }
+
+  /** The entry that causes any other question has had its own author checked. */
+  private void validateQuestion(QuestionAsked asked) {
+    boolean byPerson = asked.cause() == QuestionEvent.Cause.PERSON;
+    if (byPerson && !requireAsker()) {
+      return;
+    }
+    if (AgencyQuestion.hasEnded(context.assessment())) {
+      result.addViolation(AgencyQuestion.ENDED);
+    } else if (AgencyReturn.find(context.assessment(), asked.review(), asked.step(), asked.agency())
+        .filter(AgencyReturn::takesQuestions)
+        .isEmpty()) {
+      result.addViolation(
+          Reason.input("agencies", "Select only agencies that have been asked for a return."));
+    }
+    if (asked.dueOn().isBefore(context.authority().day())) {
+      result.addViolation(Reason.input("dueOn", "Enter today’s date or a later one."));
+    }
+    result.addViolation(
+        byPerson
+            ? NarrativeCheck.required(asked.answers(), QuestionAsked.TEXT, "Enter your question.")
+            : NarrativeCheck.optional(asked.answers(), QuestionAsked.TEXT));
+  }
+
+  private void validateReply(QuestionReplied replied) {
+    if (!context.isBusinessUnit() && !context.worksFor(replied.agency())) {
+      result.addViolation(
+          Reason.authority("Only the agency or the business unit can reply to this question."));
+      return;
+    }
+    requireAwaited(replied, replied.question());
+    result.addViolation(
+        NarrativeCheck.required(
+            replied.answers(), QuestionReplied.textKey(replied.question()), "Enter the reply."));
+    String givenBy = replied.textOf(QuestionReplied.GIVEN_BY);
+    if (givenBy.isBlank() == context.isBusinessUnit()) {
+      result.addViolation(
+          Reason.input(
+              QuestionReplied.GIVEN_BY,
+              givenBy.isBlank()
+                  ? "Enter who gave the reply."
+                  : "Only the business unit says who gave a reply."));
+    } else if (TextInput.length(givenBy) > FieldKind.LONGEST_TEXT) {
+      result.addViolation(
+          Reason.input(
+              QuestionReplied.GIVEN_BY,
+              "Enter " + FieldKind.LONGEST_TEXT + " characters or fewer."));
+    }
+  }
+
+  private boolean requireAsker() {
+    boolean allowed =
+        QuestionAskers.include(
+            context.proposal().by().person(), context.caseFile(), context.assessment());
+    if (!allowed) {
+      result.addViolation(QuestionAskers.ONLY);
+    }
+    return allowed;
+  }
+
+  private Optional<AgencyQuestion> requireAwaited(QuestionEvent event, long id) {
+    Optional<AgencyQuestion> found =
+        AgencyQuestion.find(context.caseFile().journal(), context.assessment(), id)
+            .filter(question -> question.isAbout(event.returnKey(), event.agency()));
+    if (found.isEmpty()) {
+      result.addViolation(Reason.integrity("question", "That question could not be found."));
+    } else if (found.get().reply().isPresent()) {
+      result.addViolation(Reason.integrity("question", "This question already has a reply."));
+    } else if (!found.get().awaitsReply()) {
+      result.addViolation(
+          Reason.integrity("question", "This question has been withdrawn, so it needs no reply."));
+    }
+    return found.filter(AgencyQuestion::awaitsReply);
+  }
+}
