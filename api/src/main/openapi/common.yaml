@@ -718,7 +718,12 @@ components:
             - case-set-aside
             - case-passed-on
             - review-set-aside
-            - review-continued
+                        - review-continued
+            - recommendation-proposed
+            - action-proposed
+            - proposal-removed
+            - proposal-adopted
+
             - delay-started
             - delay-reviewed
             - delay-ended

@@ -51,6 +51,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.PublicationEvent;
@@ -236,6 +237,10 @@ class CaseEntryDescriptionsTest {
       134 Agency reminded of a question | Northshire Police: the question in entry 4.
       135 Reply to a question received | Northshire Police: the question in entry 4.
       136 Question withdrawn | Northshire Police: the question in entry 4.
+      137 Recommendation proposed
+      138 Action proposed | Northshire Police, due 1 April 2026.
+      139 Proposal removed
+      140 Proposal adopted as action 2
       """;
 
   private static List<JournalEvent> events() {
@@ -444,7 +449,19 @@ class CaseEntryDescriptionsTest {
             Map.of()),
         new QuestionEvent.QuestionChased("review-1", "returns", "police", 4),
         new QuestionEvent.QuestionReplied("review-1", "returns", "police", 4, Set.of(), Map.of()),
-        new QuestionEvent.QuestionWithdrawn("review-1", "returns", "police", 4));
+        new QuestionEvent.QuestionWithdrawn("review-1", "returns", "police", 4),
+        new ProposalEvent.RecommendationProposed(
+            "proposal-1", "review-1", Optional.empty(), Map.of()),
+        new ProposalEvent.ActionProposed(
+            "proposal-2",
+            "review-1",
+            Optional.empty(),
+            "police",
+            Optional.empty(),
+            LocalDate.of(2026, 4, 1),
+            Map.of()),
+        new ProposalEvent.ProposalRemoved("proposal-1", "review-1"),
+        new ProposalEvent.ProposalAdopted("proposal-2", "review-1", "action-2"));
   }
 
   private static Sitting sitting() {

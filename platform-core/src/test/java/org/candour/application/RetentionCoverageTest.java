@@ -40,7 +40,8 @@ class RetentionCoverageTest {
       ReturnClosed ReturnUploaded MoreTimeRequested ColleagueProposed ReturnProposalAnswered
       ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised
-      AuditConcernUpdated
+            AuditConcernUpdated ActionProposed RecommendationProposed
+
       FindingRecorded LearningMeetingArranged AttendeeNamed LearningShared ParticipantAdded
       CandidateRecorded ReviewerAppointed ReviewerRemoved CostRecorded ReviewerAsked ReviewerReplied
       ReleasePrepared ReleaseSubmitted ReleaseReturned ReleasePublished ReleaseWithdrawn
@@ -64,6 +65,7 @@ class RetentionCoverageTest {
   /** Components that hold an id, a code, a hash or text from the framework. */
   private static final String IDS =
       """
+      adoptedAs proposal supersedes
       audit bodies business document referral standing
       addressedBy attended finding findings themes
       action actions agencies agency answer appointment body caseId concept declarations

@@ -19,6 +19,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.PlanProposals;
 
 /** Maps recommendation and action commands to case events. */
 record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal journal) {
@@ -94,7 +95,11 @@ record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal j
         agreeActions
             .recommends()
             .map(text -> "recommendation-" + nextNumber(Recommended.class))
-            .or(agreeActions::recommendation);
+            .or(
+                () ->
+                    agreeActions
+                        .recommendation()
+                        .map(PlanProposals.in(journal.entries())::currentId));
     Map<String, Value> parts = new HashMap<>();
     agreeActions.recommends().ifPresent(text -> parts.putAll(text(Recommended.TEXT, text)));
     agreeActions.how().ifPresent(how -> parts.putAll(text(Recommended.HOW, how)));
@@ -111,12 +116,11 @@ record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal j
     long number = nextNumber(ActionAgreed.class);
     for (ActionCommand.AgreeActions.Agreed agreed : agreeActions.actions()) {
       agreed.person().ifPresent(context::requireKnownPerson);
-      Map<String, Value> answers = new HashMap<>(text(ActionAgreed.TEXT, agreed.what()));
-      agreed.measure().ifPresent(measure -> answers.putAll(text(ActionAgreed.MEASURE, measure)));
+      Map<String, Value> answers = answersOf(agreed);
       if (agreeActions.recommends().isEmpty()) {
         answers.putAll(parts);
       }
-      agreed.type().ifPresent(type -> answers.put(ActionAgreed.TYPE, new Value.Choice(type)));
+
       all.add(
           new ActionAgreed(
               "action-" + number++,
@@ -135,6 +139,13 @@ record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal j
               : Reason.input("recommends", "Enter the recommendation."));
     }
     return all;
+  }
+
+  static Map<String, Value> answersOf(ActionCommand.AgreeActions.Agreed agreed) {
+    Map<String, Value> answers = new HashMap<>(text(ActionAgreed.TEXT, agreed.what()));
+    agreed.measure().ifPresent(measure -> answers.putAll(text(ActionAgreed.MEASURE, measure)));
+    agreed.type().ifPresent(type -> answers.put(ActionAgreed.TYPE, new Value.Choice(type)));
+    return answers;
   }
 
   /** Returns the next number. Withdrawn items keep their numbers. */

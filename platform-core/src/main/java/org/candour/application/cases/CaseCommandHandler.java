@@ -17,6 +17,7 @@ import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.RollbackException;
@@ -54,6 +55,7 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.family.CasePeople;
 import org.candour.engine.family.FamilyFields;
@@ -411,6 +413,10 @@ public record CaseCommandHandler(CommandContext context) {
     }
     if (command instanceof ActionCommand actionCommand) {
       return new ActionEventMapper(context, journal).eventsFor(actionCommand);
+    }
+    if (command instanceof ProposalCommand proposalCommand) {
+      return new ProposalEventMapper(context, PlanProposals.in(journal.entries()))
+          .eventsFor(proposalCommand);
     }
     if (command instanceof ProgressCommand progressCommand) {
       return new ProgressEventMapper(context, row).eventsFor(progressCommand);

@@ -113,6 +113,7 @@ public record CaseView(
    * @param reportOnly those that they can only report once their owners have done them
    * @param authorOnly the sequence numbers of answers that only their authors may correct
    * @param tasks what they and others have to do
+   * @param reviewerOf the reviews to which they are appointed
    */
   public record Permissions(
       List<AssignedTask> assignedTasks,
@@ -120,8 +121,22 @@ public record CaseView(
       Set<Long> authorOnly,
       AccessManagement accessManagement,
       List<VisibleTask> tasks,
-      List<VisibleChallenge> challenges) {
+      List<VisibleChallenge> challenges,
+      List<String> reviewerOf) {
+    /** Creates those of someone who is not a reviewer. */
+    public Permissions(
+        List<AssignedTask> assignedTasks,
+        List<AssignedTask> reportOnly,
+        Set<Long> authorOnly,
+        AccessManagement accessManagement,
+        List<VisibleTask> tasks,
+        List<VisibleChallenge> challenges) {
+      this(assignedTasks, reportOnly, authorOnly, accessManagement, tasks, challenges, List.of());
+    }
+
     public Permissions {
+      reviewerOf = LazyList.orCopy(reviewerOf);
+
       tasks = LazyList.orCopy(tasks);
       challenges = LazyList.orCopy(challenges);
       assignedTasks = LazyList.orCopy(assignedTasks);

@@ -31,6 +31,7 @@ import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
+import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
@@ -86,7 +87,9 @@ public record CaseViewBuilder(RequestContext request) {
             personalStatements(visible.journal()),
             accessManagement(caseFile, current),
             new LazyList<>(() -> VisibleTask.among(tasks, caseFile, whole, visible, person)),
-            new LazyList<>(() -> VisibleChallenge.in(caseFile, whole, visible.journal(), person)));
+            new LazyList<>(() -> VisibleChallenge.in(caseFile, whole, visible.journal(), person)),
+            new LazyList<>(() -> reviewsLedBy(person, caseFile, current)));
+
     return new CaseView(
         request.caller(),
         id,
@@ -221,6 +224,14 @@ public record CaseViewBuilder(RequestContext request) {
 
   public CaseView ofCase(RequestContext.OpenedCase opened) {
     return ofCase(opened, Optional.empty());
+  }
+
+  private static List<String> reviewsLedBy(PersonId person, CaseFile caseFile, Assessment now) {
+    Authority authority = caseFile.authorityAt(now.about());
+    return now.reviews().stream()
+        .filter(review -> new ReviewRoles(caseFile, review).isReviewer(person, authority))
+        .map(ReviewStatus::review)
+        .toList();
   }
 
   /**

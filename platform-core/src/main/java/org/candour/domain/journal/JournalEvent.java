@@ -45,6 +45,7 @@ public sealed interface JournalEvent
         PersonEvent,
         PolicyEvent,
         PrivacyEvent,
+        ProposalEvent,
         ProtectionEvent,
         PublicationEvent,
         PublicReferralEvent,

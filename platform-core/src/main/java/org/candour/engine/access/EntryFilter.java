@@ -31,6 +31,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -232,6 +233,9 @@ final class EntryFilter {
     if (event instanceof QuestionEvent question) {
       return question.review();
     }
+    if (event instanceof ProposalEvent proposal) {
+      return proposal.review();
+    }
     if (event instanceof PublicationEvent publication) {
       return publication.review();
     }
@@ -360,6 +364,9 @@ final class EntryFilter {
   private Disclosure action(JournalEvent event) {
     if (event instanceof ActionsReminded reminder) {
       return ownPart(reminder.actions(), this::seesAction);
+    }
+    if (event instanceof ProposalEvent adopted) {
+      return Disclosure.wholeIf(seesActionPlan(adopted.review()));
     }
     if (event instanceof Recommended recommended) {
       return Disclosure.wholeIf(seesActionPlan(recommended.review()));

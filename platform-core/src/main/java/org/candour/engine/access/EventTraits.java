@@ -71,6 +71,7 @@ import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
@@ -245,6 +246,10 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ProgressEvent.DecisionUnscheduled.class, DELIBERATION, NO_TEXT, ORIGINAL);
     row(ProgressEvent.DecisionScheduled.class, DELIBERATION, SHARED_IN_MATTER, ORIGINAL);
     row(ProgressEvent.StepDone.class, TASK, SHARED_IN_MATTER, ORIGINAL);
+    row(ProposalEvent.ActionProposed.class, REVIEW, SHARED, MAY_QUOTE);
+    row(ProposalEvent.ProposalAdopted.class, ACTION, NO_TEXT, ORIGINAL);
+    row(ProposalEvent.ProposalRemoved.class, REVIEW, NO_TEXT, ORIGINAL);
+    row(ProposalEvent.RecommendationProposed.class, REVIEW, SHARED, MAY_QUOTE);
     row(ProtectionEvent.ProtectionCarried.class, AUTHOR, NO_TEXT, ORIGINAL);
     row(ProtectionEvent.ProtectionReviewed.class, CONFIRMATION, CONFINED, ORIGINAL);
     row(ProtectionEvent.ProtectionsRecorded.class, REVIEW, NO_TEXT, ORIGINAL);

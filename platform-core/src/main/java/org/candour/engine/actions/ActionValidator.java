@@ -18,6 +18,7 @@ import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Response;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.ReviewType;
@@ -31,6 +32,7 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessRecord;
@@ -70,16 +72,7 @@ public record ActionValidator(
               .withRemedy("Ask the business unit to record it."));
     }
     if (event instanceof Recommended recommended) {
-      validateOrigin(recommended.review(), recommended.step());
-      requireText(recommended, Recommended.TEXT, "Enter the recommendation.");
-      if (now.review(recommended.review())
-              .filter(review -> PlanRules.mustSayHow(review.type()))
-              .isPresent()
-          && !hasText(recommended, Recommended.HOW)) {
-        result.addNewRequirement(
-            Reason.input(Recommended.HOW, "Enter how practice should change."),
-            PlanRequirements.HOW_GAP);
-      }
+      validateRecommended(recommended);
     } else if (event instanceof ActionsReminded actionsReminded) {
       validateReminder(actionsReminded);
     } else if (event instanceof ActionAgreed actionAgreed) {
@@ -135,7 +128,20 @@ public record ActionValidator(
                         .withRemedy("Select open actions only.")));
   }
 
-  private void validateAgreed(ActionAgreed actionAgreed) {
+  void validateRecommended(Recommended recommended) {
+    validateOrigin(recommended.review(), recommended.step());
+    requireText(recommended, Recommended.TEXT, "Enter the recommendation.");
+    if (now.review(recommended.review())
+            .filter(review -> PlanRules.mustSayHow(review.type()))
+            .isPresent()
+        && !hasText(recommended, Recommended.HOW)) {
+      result.addNewRequirement(
+          Reason.input(Recommended.HOW, "Enter how practice should change."),
+          PlanRequirements.HOW_GAP);
+    }
+  }
+
+  void validateAgreed(ActionAgreed actionAgreed) {
     validateOrigin(actionAgreed.review(), actionAgreed.step());
     requireText(actionAgreed, ActionAgreed.TEXT, "Enter the action to be taken.");
     if (hasText(actionAgreed, ActionPlanEvent.Recommended.HOW)) {
@@ -145,7 +151,7 @@ public record ActionValidator(
     }
     if (actionAgreed
         .recommendation()
-        .filter(id -> now.plan().recommendation(id).isEmpty())
+        .filter(id -> now.plan().recommendation(id).isEmpty() && !isProposed(id))
         .isPresent()) {
       result.addViolation(
           Reason.integrity("recommendation", "That recommendation is not part of this case.")
@@ -179,6 +185,13 @@ public record ActionValidator(
     if (!actionAgreed.answers().containsKey(ActionAgreed.IMPORTED)) {
       validateDueDate(actionAgreed.dueOn());
     }
+  }
+
+  private boolean isProposed(String recommendation) {
+    return PlanProposals.in(caseFile.journal())
+        .find(recommendation)
+        .filter(ProposalEvent.RecommendationProposed.class::isInstance)
+        .isPresent();
   }
 
   private void validateChange(ActionChanged actionChanged, ActionStatus action) {

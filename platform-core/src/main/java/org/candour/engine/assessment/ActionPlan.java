@@ -14,6 +14,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus.State;
 import org.candour.engine.assessment.ActionStatus.Update;
@@ -47,6 +48,12 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
       return answer.map(answered -> answered.answers().get(RecommendationAnswered.REASON));
     }
 
+    public boolean isSuperseded() {
+      return answer
+          .filter(answered -> answered.response() == RecommendationAnswered.Response.SUPERSEDED)
+          .isPresent();
+    }
+
     /** Whether the partnership has said why it needs no action. */
     public boolean needsNoAction() {
       return answer
@@ -66,6 +73,10 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
     Map<String, ActionStatus> actions = new LinkedHashMap<>();
     for (KnownEntry known : journal) {
       JournalEvent event = known.event();
+      if (event instanceof ProposalEvent.ProposalAdopted adopted) {
+        actions.replaceAll(
+            (id, action) -> action.relinked(adopted.proposal(), adopted.adoptedAs()));
+      }
       if (!(event instanceof ActionPlanEvent) || !known.isActive()) {
         continue;
       }

@@ -130,6 +130,13 @@ public record ActionStatus(
         : with(Optional.empty(), state, updates, impact, acceptedAt);
   }
 
+  /** An action that started early follows its proposed recommendation once that is adopted. */
+  ActionStatus relinked(String proposal, String adoptedAs) {
+    return recommendation.equals(Optional.of(proposal))
+        ? with(Optional.of(adoptedAs), state, updates, impact, acceptedAt)
+        : this;
+  }
+
   ActionStatus changed(ActionChanged actionChanged, LocalDate on) {
     return new ActionStatus(
         action,

@@ -18,6 +18,7 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -90,6 +91,7 @@ final class CaseClosureValidator {
   /** Whether the event is work that this partnership must finish whoever leads the review. */
   private static boolean staysLocal(JournalEvent event) {
     return event instanceof ActionPlanEvent
+        || event instanceof ProposalEvent
         || event instanceof LearningEvent
         || event instanceof CommissionEvent
         || event instanceof ContactEvent

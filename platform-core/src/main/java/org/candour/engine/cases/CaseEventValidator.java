@@ -22,6 +22,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -34,6 +35,7 @@ import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.actions.ActionValidator;
+import org.candour.engine.actions.ProposalValidator;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.casemigration.CaseMigrationValidator;
 import org.candour.engine.family.SeenSubjects;
@@ -131,14 +133,9 @@ final class CaseEventValidator {
     } else if (event instanceof AccessEvent accessEvent) {
       new CaseAccessValidator(context, caseFile, result).validate(accessEvent);
     } else if (event instanceof ActionPlanEvent actionPlanEvent) {
-      new ActionValidator(
-              context.authority(),
-              context.framework(),
-              context.assessment(),
-              caseFile,
-              context.proposal(),
-              result)
-          .validate(actionPlanEvent);
+      actionValidator(context, caseFile, result).validate(actionPlanEvent);
+    } else if (event instanceof ProposalEvent proposalEvent) {
+      new ProposalValidator(actionValidator(context, caseFile, result)).validate(proposalEvent);
     } else if (event instanceof ValuesErased valuesErased) {
       CaseErasureValidator.validate(valuesErased, context, caseFile, result);
     } else if (event instanceof RetentionEvent retentionEvent) {
@@ -160,5 +157,16 @@ final class CaseEventValidator {
           Reason.integrity(
               "what", "This must be recorded against a group or meeting, not a case."));
     }
+  }
+
+  private static ActionValidator actionValidator(
+      CaseContext context, CaseFile caseFile, ValidationResult result) {
+    return new ActionValidator(
+        context.authority(),
+        context.framework(),
+        context.assessment(),
+        caseFile,
+        context.proposal(),
+        result);
   }
 }

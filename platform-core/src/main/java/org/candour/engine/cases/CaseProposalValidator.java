@@ -14,12 +14,16 @@ import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.journal.Verdict;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.actions.ProposalAdoption;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.casemigration.PreMigrationView;
 import org.candour.engine.decisions.SittingReadiness;
 import org.candour.engine.documents.DocumentBinder;
@@ -93,7 +97,35 @@ public record CaseProposalValidator(
       entries.add(entry);
       current = current.plus(entry);
     }
+    if (refused.isEmpty() && !entries.isEmpty()) {
+      entries.addAll(adoptions(current));
+    }
     return Ruling.of(entries, refused);
+  }
+
+  /** Returns the entries that adopt what the new ones have agreed. The step gave the authority. */
+  private List<JournalEntry> adoptions(CaseFile changed) {
+    if (PlanProposals.in(changed.journal()).isEmpty()) {
+      return List.of();
+    }
+    Assessment after = assess(changed);
+    List<JournalEntry> entries = new ArrayList<>();
+    JournalEntry last = changed.journal().get(changed.journal().size() - 1);
+    for (ReviewStatus before : initialAssessment().reviews()) {
+      ProposalAdoption adoption =
+          new ProposalAdoption(PlanProposals.in(changed.journal().plus(entries)), before);
+      for (JournalEvent event :
+          after.review(before.review()).map(adoption::eventsFor).orElse(List.of())) {
+        entries.add(
+            new JournalEntry(
+                last.subject(),
+                last.sequence() + entries.size() + 1,
+                last.metadata(),
+                event,
+                Verdict.plain()));
+      }
+    }
+    return entries;
   }
 
   /** A decision is not judged on the findings of the one that it replaces. */

@@ -26,6 +26,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -203,6 +204,11 @@ public record Correctability(JournalEvent event, Assessment assessment) {
                   learning.canBeWithdrawn()
                       ? "Withdraw it and record it again."
                       : "Change it on the Actions and learning tab."));
+    }
+    if (event instanceof ProposalEvent) {
+      return Optional.of(
+          Reason.integrity("place", "A proposal cannot be corrected in the history.")
+              .withRemedy("Change or remove it on the Actions and learning tab."));
     }
     if (event instanceof PublicationEvent) {
       return Optional.of(

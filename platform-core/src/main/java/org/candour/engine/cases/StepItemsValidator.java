@@ -6,7 +6,9 @@ import org.candour.domain.pathway.StepItems.ForEach;
 import org.candour.domain.pathway.StepItems.Makes;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.actions.ProposalAdoption;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.validation.ValidationResult;
@@ -31,10 +33,23 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
               .withRemedy("Record what was done about each concern under “Audit”."));
     }
     items.people().ifPresent(list -> validatePeople(step, option, list));
+    PlanProposals proposals = PlanProposals.in(caseFile.journal());
     if (items.makesPlan()) {
-      PlanRequirements.of(step, option, context.assessment().plan().ofReview(review))
+      PlanRequirements.of(
+              step, option, proposals.draft(context.assessment().plan()).ofReview(review))
           .forEach(reason -> result.addNewRequirement(reason, PlanRequirements.GAP));
     }
+    context.assessment().review(review).stream()
+        .flatMap(
+            status ->
+                new ProposalAdoption(proposals, status)
+                    .obstacles(step, option, context.proposal().happened().day()).stream())
+        .map(
+            message ->
+                Reason.of(step.rule().at(Enforcement.REFUSE), message)
+                    .withRemedy(
+                        "The business unit can do this on the case’s Actions and learning tab."))
+        .forEach(reason -> result.addNewRequirement(reason, ProposalAdoption.GAP));
   }
 
   /** A step can be closed without a record for each person only with a reason. */

@@ -12,6 +12,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -64,6 +65,8 @@ final class ReplacedEntries {
   private static List<Object> itemOfLearning(JournalEvent event) {
     if (event instanceof ActionPlanEvent.ActionAgreed agreed) {
       return List.of("action", agreed.action());
+    } else if (event instanceof ProposalEvent proposed) {
+      return List.of("proposal", proposed.proposal());
     } else if (event instanceof ActionPlanEvent.MeasureSet set) {
       return List.of("action", set.action());
     } else if (event instanceof ActionPlanEvent.ImpactCheckBooked booked) {

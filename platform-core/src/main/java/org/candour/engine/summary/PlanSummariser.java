@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.validation.KnownEntry;
@@ -38,7 +39,12 @@ record PlanSummariser(List<KnownEntry> entries) {
   /** Returns every action by its id. */
   Map<String, ActionSummary> actions() {
     List<KnownEntry> ofPlan =
-        entries.stream().filter(entry -> entry.event() instanceof ActionPlanEvent).toList();
+        entries.stream()
+            .filter(
+                entry ->
+                    entry.event() instanceof ActionPlanEvent
+                        || entry.event() instanceof ProposalEvent.ProposalAdopted)
+            .toList();
     Map<String, ActionSummary> actions = new HashMap<>();
     for (LocalDate day :
         ofPlan.stream().map(entry -> entry.happened().day()).distinct().sorted().toList()) {

@@ -16,6 +16,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.OwnerVacancyCheck;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -280,7 +281,13 @@ record StepTasks(
         && duty.answers().isEmpty()
         && step.items().fills(StepItems.Makes.ACTIONS)
         && isOutsideUnit(step, owner)
-        && !PlanRequirements.of(step, "", assessment.plan().ofReview(review.review())).isEmpty();
+        && !PlanRequirements.of(
+                step,
+                "",
+                PlanProposals.in(caseFile.journal())
+                    .draft(assessment.plan())
+                    .ofReview(review.review()))
+            .isEmpty();
   }
 
   private boolean isOutsideUnit(Step step, TaskOwner owner) {

@@ -14,6 +14,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 
@@ -84,11 +85,28 @@ record ActionEntryFormatter(CaseNames names) {
     return EntryText.GENERIC;
   }
 
+  EntryText text(ProposalEvent event) {
+    if (event instanceof ProposalEvent.ActionProposed action) {
+      return EntryText.of("Action proposed", ownerAndDeadline(action.agency(), action.dueOn()));
+    }
+    if (event instanceof ProposalEvent.ProposalAdopted adopted) {
+      return EntryText.of("Proposal adopted as " + adopted.adoptedAs().replace('-', ' '));
+    }
+    return EntryText.of(
+        event instanceof ProposalEvent.ProposalRemoved
+            ? "Proposal removed"
+            : "Recommendation proposed");
+  }
+
   private EntryText agreed(ActionAgreed actionAgreed) {
     String answers =
         actionAgreed
             .recommendation()
-            .map(id -> "It addresses recommendation " + number(id) + ".")
+            .map(
+                id ->
+                    id.startsWith(ProposalEvent.ID_PREFIX)
+                        ? "It addresses a proposed recommendation."
+                        : "It addresses recommendation " + number(id) + ".")
             .orElse("");
     return new EntryText(
         "Action " + number(actionAgreed.action()) + " agreed",

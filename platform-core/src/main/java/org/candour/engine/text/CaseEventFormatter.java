@@ -19,6 +19,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.QuestionEvent;
@@ -104,6 +105,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof AccessEvent accessEvent) {
       return new AccessEntryFormatter(names).text(accessEvent);
+    }
+    if (event instanceof ProposalEvent proposalEvent) {
+      return new ActionEntryFormatter(names).text(proposalEvent);
     }
     if (event instanceof ActionPlanEvent actionPlanEvent) {
       return new ActionEntryFormatter(names).text(actionPlanEvent);

@@ -42,6 +42,7 @@ import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.journal.PrivacyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
@@ -335,6 +336,13 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   QuestionEvent.QuestionReplied.class,
                   QuestionEvent.QuestionWithdrawn.class)
               .fallingBackTo(NoteEvent.CaseNoteAdded.class),
+          addedIn(
+                  UNRELEASED,
+                  ProposalEvent.ActionProposed.class,
+                  ProposalEvent.ProposalAdopted.class,
+                  ProposalEvent.ProposalRemoved.class,
+                  ProposalEvent.RecommendationProposed.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(RELEASE_1_2, ReviewEvent.ReviewEndedEarly.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(

@@ -10,6 +10,7 @@ public sealed interface CaseCommand extends Command
         DelayCommand,
         FamilyCommand,
         ProgressCommand,
+        ProposalCommand,
         ReviewCommand,
         ScrutinyCommand,
         ErasureCommand.Erase {}

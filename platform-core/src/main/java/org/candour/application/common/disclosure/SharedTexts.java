@@ -29,6 +29,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.access.EventTraits;
@@ -181,7 +182,8 @@ public final class SharedTexts {
 
   /** Filing a finding again while it stays shared does not widen its audience. */
   private long sharedSince(JournalEntry entry) {
-    long since = entry.sequence();
+    long since = proposalAdoptedBy(entry).orElse(entry.sequence());
+
     if (entry.event() instanceof LearningEvent.FindingClassified latest) {
       for (JournalEntry earlier : journal) {
         if (earlier.sequence() < entry.sequence()
@@ -192,6 +194,28 @@ public final class SharedTexts {
       }
     }
     return since;
+  }
+
+  /** Matches that were confirmed in a proposal need no second reason when it is adopted. */
+  private Optional<Long> proposalAdoptedBy(JournalEntry entry) {
+    return entry(entry.sequence() + 1)
+        .map(JournalEntry::event)
+        .filter(ProposalEvent.ProposalAdopted.class::isInstance)
+        .flatMap(
+            adopted ->
+                journal.stream()
+                    .filter(
+                        earlier ->
+                            earlier.sequence() < entry.sequence()
+                                && isSameProposal(earlier.event(), adopted))
+                    .map(JournalEntry::sequence)
+                    .max(Long::compare));
+  }
+
+  private static boolean isSameProposal(JournalEvent first, JournalEvent second) {
+    return first instanceof ProposalEvent one
+        && second instanceof ProposalEvent other
+        && one.proposal().equals(other.proposal());
   }
 
   /** Sharing a finding widens the audience of the text that an earlier entry recorded. */
@@ -331,6 +355,14 @@ public final class SharedTexts {
   }
 
   private boolean isReworded(JournalEntry entry) {
+    if (entry.event() instanceof ProposalEvent) {
+      return journal.stream()
+          .anyMatch(
+              later ->
+                  later.sequence() > entry.sequence()
+                      && isSameProposal(entry.event(), later.event()));
+    }
+
     return journal.stream()
         .anyMatch(
             later ->

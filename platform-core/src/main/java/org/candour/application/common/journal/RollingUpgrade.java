@@ -19,6 +19,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicReferralEvent;
 import org.candour.domain.journal.PublicationEvent;
@@ -55,6 +56,10 @@ public final class RollingUpgrade {
           QuestionEvent.QuestionWithdrawn.class,
           MeetingEvent.AgendaOrdered.class,
           MeetingEvent.MeetingModeChanged.class,
+          ProposalEvent.ActionProposed.class,
+          ProposalEvent.ProposalAdopted.class,
+          ProposalEvent.ProposalRemoved.class,
+          ProposalEvent.RecommendationProposed.class,
           ProtectionEvent.ProtectionCarried.class,
           ProtectionEvent.ProtectionReviewed.class);
 

@@ -14,6 +14,7 @@ import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.ActionStatus;
@@ -77,6 +78,9 @@ public record ActionProjector(CaseFile caseFile, Assessment assessment) {
   private static boolean describes(JournalEvent event, ActionStatus action) {
     if (event instanceof ActionEvent update) {
       return update.action().equals(action.action());
+    }
+    if (event instanceof ProposalEvent.ProposalAdopted adopted) {
+      return action.recommendation().equals(Optional.of(adopted.adoptedAs()));
     }
     if (event instanceof Recommended made) {
       return action.recommendation().equals(Optional.of(made.recommendation()));

@@ -30,6 +30,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -188,6 +189,7 @@ final class JournalCopies {
     return event instanceof ReviewEvent.ReviewOpened
         || event instanceof AuditEvent.AuditQuestionsSet
         || event instanceof LearningEvent.FindingRecorded
+        || event instanceof ProposalEvent
         || event instanceof ActionPlanEvent;
   }
 

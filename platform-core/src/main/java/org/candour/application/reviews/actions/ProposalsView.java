@@ -1,0 +1,61 @@
+package org.candour.application.reviews.actions;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.ProposalEvent;
+import org.candour.engine.assessment.AdoptingSteps;
+import org.candour.engine.assessment.PlanProposals;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+
+/** What is proposed in one review, as far as a reader may see it, and what they may do to it. */
+public record ProposalsView(CaseView view, ReviewStatus review, PlanProposals proposals) {
+  public static ProposalsView of(CaseView view, ReviewStatus review) {
+    return new ProposalsView(view, review, PlanProposals.in(view.history()));
+  }
+
+  public List<ProposalEvent.RecommendationProposed> recommendations() {
+    return proposals.recommendations(review.review());
+  }
+
+  public List<ProposalEvent.ActionProposed> actions() {
+    return proposals.actions(review.review());
+  }
+
+  /** Returns the step that will adopt the recommendations. */
+  public Optional<StepStatus> recommendationStep() {
+    return new AdoptingSteps(review).forRecommendations();
+  }
+
+  /** Returns the step that will adopt the actions. */
+  public Optional<StepStatus> actionStep() {
+    return new AdoptingSteps(review).forActions();
+  }
+
+  /** Whether the reader may add a recommendation, or propose a change to an adopted one. */
+  public boolean canRecommend() {
+    return canEditRecommendations() && recommendationStep().isPresent();
+  }
+
+  /** Whether the reader may change or remove this proposal. */
+  public boolean canChange(ProposalEvent proposal) {
+    return proposal instanceof ProposalEvent.ActionProposed
+        ? ActionView.canAddTo(view)
+        : canEditRecommendations();
+  }
+
+  /** Whether the reader may adopt this proposal without a step. */
+  public boolean canAdopt(ProposalEvent proposal) {
+    return ActionView.canAddTo(view)
+        && (proposal instanceof ProposalEvent.ActionProposed || recommendationStep().isEmpty());
+  }
+
+  private boolean canEditRecommendations() {
+    return ActionView.canAddTo(view) || (isReviewer() && !view.caller().closed());
+  }
+
+  private boolean isReviewer() {
+    return view.permissions().reviewerOf().contains(review.review());
+  }
+}

@@ -1,0 +1,216 @@
+package org.candour.engine.assessment;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProposalEvent;
+import org.candour.domain.journal.ProposalEvent.ActionProposed;
+import org.candour.domain.journal.ProposalEvent.ProposalAdopted;
+import org.candour.domain.journal.ProposalEvent.RecommendationProposed;
+import org.candour.domain.journal.Verdict;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
+
+/** The recommendations and actions of a case that are proposed, and not yet adopted or removed. */
+public final class PlanProposals {
+  private static final Value SUPERSEDED_BECAUSE =
+      new Value.Text("It was changed after it had been adopted.");
+
+  private final Journal journal;
+  private final Map<String, KnownEntry> pending = new LinkedHashMap<>();
+  private final Map<String, String> adopted = new HashMap<>();
+
+  private PlanProposals(Journal journal) {
+    this.journal = journal;
+    for (KnownEntry known : journal.activeEntries(ProposalEvent.class).toList()) {
+      if (known.event() instanceof ProposalAdopted adoption) {
+        pending.remove(adoption.proposal());
+        adopted.put(adoption.proposal(), adoption.adoptedAs());
+      } else if (known.event() instanceof ProposalEvent.ProposalRemoved removal) {
+        pending.remove(removal.proposal());
+      } else {
+        pending.put(((ProposalEvent) known.event()).proposal(), known);
+      }
+    }
+  }
+
+  /** Reads them from a whole journal, or from the part that one reader may see. */
+  public static PlanProposals in(List<JournalEntry> journal) {
+    return new PlanProposals(Journal.of(journal));
+  }
+
+  public boolean isEmpty() {
+    return pending.isEmpty();
+  }
+
+  /** Returns them as last worded, in the order in which they were first proposed. */
+  public List<ProposalEvent> all() {
+    return pending.values().stream().map(known -> (ProposalEvent) known.event()).toList();
+  }
+
+  public List<RecommendationProposed> recommendations(String review) {
+    return ofReview(review, RecommendationProposed.class);
+  }
+
+  public List<ActionProposed> actions(String review) {
+    return ofReview(review, ActionProposed.class);
+  }
+
+  private <E extends ProposalEvent> List<E> ofReview(String review, Class<E> kind) {
+    return all().stream()
+        .filter(proposal -> proposal.review().equals(review) && kind.isInstance(proposal))
+        .map(kind::cast)
+        .toList();
+  }
+
+  public Optional<ProposalEvent> find(String id) {
+    return Optional.ofNullable(pending.get(id)).map(known -> (ProposalEvent) known.event());
+  }
+
+  /** Returns the id that a proposal was adopted under. Any other id is returned as it is. */
+  public String currentId(String id) {
+    return adopted.getOrDefault(id, id);
+  }
+
+  /** Whether a proposal was last changed before this entry. */
+  public boolean isOlderThan(ProposalEvent proposal, long sequence) {
+    KnownEntry known = pending.get(proposal.proposal());
+    return known != null && known.sequence() < sequence;
+  }
+
+  /** Returns those that no step is left to adopt, which the business unit must deal with. */
+  public List<ProposalEvent> stranded(ReviewStatus review) {
+    AdoptingSteps steps = new AdoptingSteps(review);
+    return all().stream()
+        .filter(proposal -> proposal.review().equals(review.review()))
+        .filter(proposal -> steps.of(proposal).isEmpty())
+        .toList();
+  }
+
+  /** Returns those that a step will adopt. */
+  public List<ProposalEvent> adoptedAt(ReviewStatus review, String step) {
+    AdoptingSteps steps = new AdoptingSteps(review);
+    return all().stream()
+        .filter(proposal -> proposal.review().equals(review.review()))
+        .filter(
+            proposal -> steps.of(proposal).filter(at -> at.step().id().equals(step)).isPresent())
+        .toList();
+  }
+
+  /** Returns the number of the next new proposal. Removed ones keep their numbers. */
+  public long nextNumber() {
+    return journal.stream()
+            .map(JournalEntry::event)
+            .filter(ProposalEvent.class::isInstance)
+            .map(event -> ((ProposalEvent) event).proposal())
+            .distinct()
+            .count()
+        + 1;
+  }
+
+  /** Returns the id that a proposal will have if all are adopted as they stand. */
+  public String draftId(ProposalEvent proposal) {
+    return idsOf(all()).getOrDefault(proposal.proposal(), proposal.proposal());
+  }
+
+  /** Returns a proposal's name, such as "Proposed action 2". */
+  public String nameOf(ProposalEvent proposal) {
+    return "Proposed " + draftId(proposal).replace('-', ' ');
+  }
+
+  /** Returns a plan as it will be if all are adopted. It must not be counted or sent to owners. */
+  public ActionPlan draft(ActionPlan agreed) {
+    if (isEmpty()) {
+      return agreed;
+    }
+    JournalEntry last = journal.get(journal.size() - 1);
+    List<KnownEntry> entries = new ArrayList<>(journal.known());
+    for (JournalEvent event : adoption(proposal -> true, Optional.empty())) {
+      JournalEntry entry =
+          new JournalEntry(
+              last.subject(), last.sequence(), last.metadata(), event, Verdict.plain());
+      entries.add(new KnownEntry(entry, event, last.metadata().happened(), false, false));
+    }
+    return ActionPlan.of(entries);
+  }
+
+  /** Returns the events that adopt some of them, with the recommendations first. */
+  public List<JournalEvent> adoption(Predicate<ProposalEvent> chosen, Optional<String> step) {
+    List<ProposalEvent> proposals = all().stream().filter(chosen).toList();
+    Map<String, String> ids = idsOf(proposals);
+    List<JournalEvent> recommendations = new ArrayList<>();
+    List<JournalEvent> actions = new ArrayList<>();
+    for (ProposalEvent proposal : proposals) {
+      String id = ids.getOrDefault(proposal.proposal(), "");
+      ProposalAdopted adoption = new ProposalAdopted(proposal.proposal(), proposal.review(), id);
+      if (proposal instanceof RecommendationProposed made) {
+        recommendations.add(new Recommended(id, made.review(), step, answersOf(made)));
+        recommendations.add(adoption);
+        made.supersedes().ifPresent(earlier -> recommendations.add(superseded(earlier, id)));
+      } else if (proposal instanceof ActionProposed action) {
+        actions.add(
+            new ActionAgreed(
+                id,
+                action.review(),
+                step,
+                action.recommendation().map(named -> ids.getOrDefault(named, currentId(named))),
+                action.agency(),
+                action.person(),
+                action.dueOn(),
+                answersOf(action)));
+        actions.add(adoption);
+      }
+    }
+    return Stream.concat(recommendations.stream(), actions.stream()).toList();
+  }
+
+  private static JournalEvent superseded(String earlier, String by) {
+    return new RecommendationAnswered(
+        earlier,
+        RecommendationAnswered.Response.SUPERSEDED,
+        Optional.of(by),
+        Map.of(RecommendationAnswered.REASON, SUPERSEDED_BECAUSE));
+  }
+
+  private static Map<String, Value> answersOf(ProposalEvent proposal) {
+    Map<String, Value> answers = new HashMap<>(proposal.answers());
+    answers.replaceAll((key, value) -> value.open());
+    answers.values().removeIf(Value.Erased.class::isInstance);
+    return answers;
+  }
+
+  /** Returns what is proposed, which may have been erased. */
+  public static Value textOf(ProposalEvent proposal) {
+    String key = proposal instanceof ActionProposed ? ActionAgreed.TEXT : Recommended.TEXT;
+    return proposal.answers().getOrDefault(key, new Value.NotKnown()).open();
+  }
+
+  private Map<String, String> idsOf(List<ProposalEvent> proposals) {
+    long recommendations = count(Recommended.class);
+    long actions = count(ActionAgreed.class);
+    Map<String, String> ids = new HashMap<>();
+    for (ProposalEvent proposal : proposals) {
+      ids.put(
+          proposal.proposal(),
+          proposal instanceof ActionProposed
+              ? "action-" + ++actions
+              : "recommendation-" + ++recommendations);
+    }
+    return ids;
+  }
+
+  private long count(Class<? extends JournalEvent> kind) {
+    return journal.stream().filter(entry -> kind.isInstance(entry.event())).count();
+  }
+}
